@@ -35,10 +35,6 @@ public final class OwnCode {
             "sbt",
             "worker.org.gradle"));
 
-    /** Many projects share these. Below them, the third part of a package identifies the owner. */
-    private static final List<String> SHARED =
-            List.of("com.github", "com.gitlab", "com.google", "io.github", "io.gitlab", "org.apache", "org.eclipse");
-
     /** Parts of the names of the proxies and invokers that frameworks generate in the program's packages. */
     private static final String[] GENERATED = {"/$", "$$", "$ByteBuddy", "$Hibernate", "_ClientProxy", "_Subclass"};
 
@@ -63,17 +59,8 @@ public final class OwnCode {
         if (mainClass.isEmpty() || LAUNCHERS.contains(mainClass.replace('.', '/'))) {
             return Optional.empty();
         }
-        int end = mainClass.indexOf('.');
-        if (end < 0) {
-            return Optional.of(new OwnCode(List.of(ClassPrefixes.UNNAMED_PACKAGE)));
-        }
-        end = withNextPart(mainClass, end);
-        end = SHARED.contains(mainClass.substring(0, end)) ? withNextPart(mainClass, end) : end;
-        return Optional.of(new OwnCode(List.of(mainClass.substring(0, end))));
-    }
-
-    private static int withNextPart(String className, int end) {
-        return Math.max(end, className.indexOf('.', end + 1));
+        String organisation = ClassPrefixes.organisation(mainClass);
+        return Optional.of(new OwnCode(List.of(organisation.isEmpty() ? ClassPrefixes.UNNAMED_PACKAGE : organisation)));
     }
 
     private static String mainClass() {

@@ -1,30 +1,19 @@
 package dev.postage.report.launch.classpath;
 
+import dev.postage.agent.library.ClassPrefixes;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** Describes a set of classes by a few prefixes, which stay the same when a class or a package is added. */
 final class Prefixes {
-    /** Prefixes that many projects share. Below them, the third part of a package identifies the owner. */
-    private static final Set<String> SHARED = Set.of(
-            "com.github",
-            "com.google",
-            "com.gitlab",
-            "io.github",
-            "io.gitlab",
-            "org.apache",
-            "org.codehaus",
-            "org.eclipse");
-
     private Prefixes() {}
 
     /**
      * The shortest packages that contain the own classes and no class of a library or the JDK, but none shorter than an
-     * {@linkplain #organisation organisation}. An own class without such a package is listed by name. Classes in no package and in
+     * {@linkplain ClassPrefixes#organisation organisation}. An own class without such a package is listed by name. Classes in no package and in
      * a package of the JDK are left out.
      */
     static NavigableSet<String> covering(Collection<String> own, Collection<String> libraries) {
@@ -40,13 +29,6 @@ final class Prefixes {
                 .filter(prefix -> !prefix.contains(" "))
                 .forEach(prefixes::add);
         return prefixes;
-    }
-
-    /** The part of a class's package that names who wrote it, such as {@code com.acme} or {@code org.apache.kafka}. */
-    static String organisation(String className) {
-        List<String> names = List.of(className.split("\\.", -1));
-        int most = names.size() > 2 && SHARED.contains(names.get(0) + "." + names.get(1)) ? 3 : 2;
-        return String.join(".", names.subList(0, Math.min(most, names.size() - 1)));
     }
 
     /** The package of a class, or the parent of a package; empty if there is none. */
@@ -68,7 +50,7 @@ final class Prefixes {
     }
 
     private static String shortest(String className, Set<String> taken) {
-        for (int end = organisation(className).length(); end > 0; end = className.indexOf('.', end + 1)) {
+        for (int end = ClassPrefixes.organisation(className).length(); end > 0; end = className.indexOf('.', end + 1)) {
             if (!taken.contains(className.substring(0, end))) {
                 return className.substring(0, end);
             }

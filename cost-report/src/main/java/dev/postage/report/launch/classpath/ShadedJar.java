@@ -1,5 +1,6 @@
 package dev.postage.report.launch.classpath;
 
+import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.report.launch.classpath.CodeSource.Artifact;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ record ShadedJar(CodeSource jar, List<String> starts, Optional<Artifact> artifac
         return starts.stream()
                 .map(name -> artifact.map(Artifact::group)
                         .filter(group -> name.startsWith(group + "."))
-                        .orElseGet(() -> Prefixes.organisation(name)));
+                        .orElseGet(() -> ClassPrefixes.organisation(name)));
     }
 
     private Stream<Artifact> libraries() {
