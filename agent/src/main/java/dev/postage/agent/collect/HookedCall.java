@@ -2,9 +2,11 @@ package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostageRequests;
+import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.request.Call;
+import dev.postage.agent.library.request.Delivery;
 import dev.postage.agent.library.request.Request;
 
 /** A running call of a hooked method, with the state that its thread has to restore afterwards. */
@@ -29,6 +31,7 @@ final class HookedCall implements Call {
     Request entered = Request.NONE;
 
     private Request lastBegun = Request.NONE;
+    private Delivery announced;
 
     private final RequestCosts costs;
     private final PostageThread state;
@@ -44,12 +47,16 @@ final class HookedCall implements Call {
         this.arguments = arguments;
         this.around = (HookedCall) state.hookedCall;
         this.callDepth = state.callDepth;
+        this.announced = around == null ? null : around.announced;
     }
 
     /** Tells the thread's running calls that a request has begun inside them. */
     static void begun(PostageThread state, Request request) {
         for (HookedCall call = (HookedCall) state.hookedCall; call != null; call = call.around) {
             call.lastBegun = request;
+        }
+        if (state.hookedCall instanceof HookedCall call && call.announced != null && state.request() == null) {
+            call.announced.assignTo(request);
         }
     }
 
@@ -98,6 +105,21 @@ final class HookedCall implements Call {
         return object != null && PostageRequests.owners.find(object) instanceof TrackedRequest request
                 ? request
                 : Request.NONE;
+    }
+
+    @Override
+    public boolean isDirect() {
+        return execution instanceof PostageSlice slice ? slice.initial : execution != null;
+    }
+
+    @Override
+    public void announce(Delivery delivery) {
+        announced = delivery;
+    }
+
+    @Override
+    public Delivery announced() {
+        return announced;
     }
 
     @Override

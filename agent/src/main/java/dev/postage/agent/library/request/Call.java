@@ -30,6 +30,15 @@ public interface Call {
     /** The request that {@linkplain Request#own owns} an object, or {@link Request#NONE}. The object may be null. */
     Request ownerOf(Object object);
 
+    /** Whether this is called by a test, or by the method in which the current request began, and not in a task of theirs. */
+    boolean isDirect();
+
+    /** On entry: says what the requests that begin inside this call are handling, unless they interrupt another. */
+    void announce(Delivery delivery);
+
+    /** What this call or an enclosing one has {@linkplain #announce announced}, or null. */
+    Delivery announced();
+
     /** On entry: creates a request, for which the thread works until the method ends. Any other request is interrupted. */
     Request begin(Request.Kind kind);
 

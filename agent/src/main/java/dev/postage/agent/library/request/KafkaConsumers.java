@@ -11,6 +11,13 @@ final class KafkaConsumers implements Framework {
     /** The request of the first record. It owns the requests of all records, which marks them without keeping them alive. */
     private volatile Request first;
 
+    private final int version;
+
+    /** @param version that of the rows */
+    KafkaConsumers(int version) {
+        this.version = version;
+    }
+
     @Override
     public String name() {
         return "Kafka";
@@ -18,7 +25,7 @@ final class KafkaConsumers implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(new Polls(), new Handles());
+        return List.of(new Polls().required(), new Handles());
     }
 
     private void markAsRecord(Request message) {
@@ -56,7 +63,8 @@ final class KafkaConsumers implements Framework {
 
         @Override
         public boolean appliesTo(String className, String superName) {
-            return !Hooks.isJdk(className) && !MessageRelays.contains(className);
+            boolean inRoute = version > 1 && className.startsWith("org/apache/camel/");
+            return !Hooks.isJdk(className) && !MessageRelays.contains(className) && !inRoute;
         }
 
         @Override
@@ -73,12 +81,14 @@ final class KafkaConsumers implements Framework {
         }
 
         /** A batch that a listener, job or endpoint goes through is part of its work. An interceptor sees the records of listeners too. */
-        private static boolean isConsumer(Call call) {
+        private boolean isConsumer(Call call) {
             Request current = call.current();
             boolean free = current == Request.NONE
                     || continuesRecord(call)
                     || (current.isFinished() && call.ownerOf(Thread.currentThread()) == current);
-            return free && !call.method().endsWith(".onConsume");
+            boolean intercepts = call.method().endsWith(".onConsume")
+                    || (version > 1 && call.method().endsWith(".intercept"));
+            return free && !intercepts && call.announced() == null;
         }
 
         @Override

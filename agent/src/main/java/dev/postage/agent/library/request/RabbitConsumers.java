@@ -3,22 +3,23 @@ package dev.postage.agent.library.request;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.regex.Pattern;
 
 /** The consumers of RabbitMQ's Java client, named by queue. A delivery does not name its queue, so that is noted on subscribing. */
 final class RabbitConsumers implements Framework {
 
-    private static final String CLIENT = "com/rabbitmq/client/impl/";
+    static final String CONTAINER = "org/springframework/amqp/rabbit/listener/AbstractMessageListenerContainer";
 
-    /** What brokers and applications generate to make the name of a temporary queue unique. */
-    private static final String GENERATED =
-            "(?<=\\.gen-|\\.anonymous\\.).+|\\p{XDigit}{8}([-_]\\p{XDigit}{4}){3}[-_]\\p{XDigit}{12}|^$";
+    private static final String CLIENT = "com/rabbitmq/client/impl/";
 
     /** The names of rows, by channel and consumer tag. A channel holds on to a tag until its consumer is cancelled. */
     private final Map<Object, Map<Object, String>> rows = new WeakHashMap<>();
 
-    /** Compiled on first use, so that other programs do not load its classes. */
-    private volatile Pattern generated;
+    private final int version;
+
+    /** @param version that of the rows */
+    RabbitConsumers(int version) {
+        this.version = version;
+    }
 
     @Override
     public String name() {
@@ -30,16 +31,13 @@ final class RabbitConsumers implements Framework {
         return List.of(
                 new Subscribes(),
                 new Delivers(),
-                new Fails(),
-                new InContainer(),
+                new Fails().required(),
+                new InContainer().required(),
                 new Hook(CLIENT + "AMQConnection$MainLoop", "run", Hook.Role.EVENT_LOOP));
     }
 
-    private String rowName(String queue) {
-        if (generated == null) {
-            generated = Pattern.compile(GENERATED);
-        }
-        return "RabbitMQ " + generated.matcher(queue).replaceAll("*");
+    private static String rowName(String queue) {
+        return "RabbitMQ " + Destinations.rabbitQueue(queue);
     }
 
     private synchronized void subscribe(Object dispatcher, Object tag, String row) {
@@ -98,15 +96,19 @@ final class RabbitConsumers implements Framework {
         }
     }
 
-    /** A container of Spring AMQP passes a message or a batch to its listener. Annotated methods have rows of their own. */
+    /** A container of Spring AMQP passes a message to its listener. Annotated methods have rows of their own. */
     private final class InContainer extends Hook {
         InContainer() {
-            super("org/springframework/amqp/rabbit/listener/AbstractMessageListenerContainer", "actualInvokeListener");
+            super(CONTAINER, "actualInvokeListener");
         }
 
         @Override
         public void enter(Call call) {
-            Object message = call.argument(1) instanceof List<?> batch ? batch.get(0) : call.argument(1);
+            Object message = call.argument(1);
+            if (message instanceof List<?> batch) {
+                // later versions of the rows leave batches to SpringBatches
+                message = version == 1 ? batch.get(0) : null;
+            }
             if (!Members.hasField(Members.field(call.self(), "messageListener"), "handlerAdapter")
                     && Members.field(message, "messageProperties", "consumerQueue") instanceof String queue) {
                 call.begin(Request.Kind.LISTENER).route(rowName(queue), Request.SERVER);
