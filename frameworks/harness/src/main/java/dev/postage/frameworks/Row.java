@@ -12,6 +12,11 @@ public record Row(long requests, long units, long fewest, long most) {
         return new Row(requests, requests * units, units, units);
     }
 
+    /** Messages in two or more batches, each message with exactly that many units. The first batch counts as one request. */
+    public static Row batched(long messages, long inFirstBatch, long units) {
+        return new Row(messages - inFirstBatch + 1, messages * units, units, units);
+    }
+
     static Row of(PointCounts point) {
         return new Row(
                 point.runs(),

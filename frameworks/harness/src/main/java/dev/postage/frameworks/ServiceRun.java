@@ -63,6 +63,14 @@ public final class ServiceRun {
         return this;
     }
 
+    /** Replaces all libraries, to try other versions of them. The test's own classes and the harness come after these. */
+    public ServiceRun withLibraries(List<String> libraries) {
+        classPath.removeIf(
+                entry -> entry.endsWith(".jar") && !new File(entry).getName().startsWith("postage-"));
+        classPath.addAll(0, libraries);
+        return this;
+    }
+
     /** Leaves out the jars whose names begin like this. */
     public ServiceRun withoutJars(String prefix) {
         classPath.removeIf(entry -> new File(entry).getName().startsWith(prefix));
