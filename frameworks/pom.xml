@@ -14,6 +14,8 @@
   <modules>
     <module>harness</module>
     <module>messaging</module>
+    <module>messaging-latest</module>
+    <module>messaging-oldest</module>
     <module>clients</module>
     <module>quarkus</module>
     <module>reactive</module>

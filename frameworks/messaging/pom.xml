@@ -8,10 +8,13 @@
   </parent>
   <artifactId>postage-frameworks-messaging</artifactId>
   <name>Postage framework tests: messaging</name>
-  <description>Kafka and RabbitMQ consumers, and scheduled jobs.</description>
+  <description>Kafka, RabbitMQ and JMS consumers, Camel routes, and scheduled jobs.</description>
 
   <properties>
     <spring-kafka.version>3.3.10</spring-kafka.version>
+    <spring-cloud-stream.version>4.3.1</spring-cloud-stream.version>
+    <camel.version>4.14.0</camel.version>
+    <artemis.version>2.40.0</artemis.version>
     <qpid.version>10.1.0</qpid.version>
   </properties>
 
@@ -20,6 +23,31 @@
       <groupId>dev.postage</groupId>
       <artifactId>postage-frameworks-harness</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <!-- only so that they list their libraries first -->
+    <dependency>
+      <groupId>dev.postage</groupId>
+      <artifactId>postage-frameworks-messaging-oldest</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.postage</groupId>
+      <artifactId>postage-frameworks-messaging-latest</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -44,6 +72,63 @@
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-kafka</artifactId>
       <version>6.5.2</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jms</artifactId>
+      <version>6.2.11</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-core</artifactId>
+      <version>${camel.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-jms</artifactId>
+      <version>${camel.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-kafka</artifactId>
+      <version>${camel.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>activemq-broker</artifactId>
+      <version>6.1.8</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>artemis-jakarta-client</artifactId>
+      <version>${artemis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.activemq</groupId>
+      <artifactId>artemis-server</artifactId>
+      <version>${artemis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-stream-binder-kafka</artifactId>
+      <version>${spring-cloud-stream.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-logging</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-stream-binder-rabbit</artifactId>
+      <version>${spring-cloud-stream.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-logging</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.qpid</groupId>

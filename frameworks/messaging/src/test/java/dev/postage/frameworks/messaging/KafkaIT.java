@@ -8,47 +8,36 @@ import dev.postage.frameworks.Row;
 import dev.postage.frameworks.ServiceRun;
 import java.nio.file.Path;
 import java.util.Map;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class KafkaIT {
 
-    private static final EmbeddedKafkaKraftBroker BROKER = new EmbeddedKafkaKraftBroker(
-            1, 1, "loop", "each", "stream", "nested", "failing", "pool", "queue", "later", "chain");
+    private static KafkaBroker broker;
 
     @TempDir
     Path folder;
 
     @BeforeAll
-    static void fillTopics() throws Exception {
-        BROKER.brokerProperty("offsets.topic.num.partitions", "1").afterPropertiesSet();
-        Map<String, Object> settings = Map.of("bootstrap.servers", BROKER.getBrokersAsString());
-        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            for (String topic : BROKER.getTopics()) {
-                for (int i = 0; i < RECORDS; i++) {
-                    producer.send(new ProducerRecord<>(topic, "tea")).get();
-                }
-            }
-        }
+    static void startBroker() throws Exception {
+        broker = new KafkaBroker("loop", "each", "stream", "nested", "failing", "pool", "queue", "later", "chain");
     }
 
     @AfterAll
     static void stopBroker() {
-        BROKER.destroy();
+        broker.stop();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tree=off", "tree=on"})
-    void countsEachRecordOnceHoweverItIsRead(String option) throws Exception {
-        ServiceRun run = new ServiceRun(PlainConsumers.class, BROKER.getBrokersAsString()).option(option);
+    @CsvSource({"OLDEST, tree=off", "USUAL, tree=on", "LATEST, tree=off"})
+    void countsEachRecordOnceHoweverItIsRead(Versions versions, String option) throws Exception {
+        ServiceRun run =
+                versions.run(PlainConsumers.class, folder, broker.address()).option(option);
 
         Map<String, Row> rows = run.rows(folder);
         assertThat(rows.remove(PlainConsumers.class.getName() + ".startLater")).isNotNull();
@@ -66,15 +55,50 @@ class KafkaIT {
                         entry("Kafka queue", Row.each(RECORDS, 10)));
     }
 
-    @Test
-    void givesListenersAndJobsOneRowEach() throws Exception {
-        assertThat(new ServiceRun(SpringListeners.class, BROKER.getBrokersAsString()).rows(folder))
+    @ParameterizedTest
+    @EnumSource
+    void givesListenersAndJobsOneRowEach(Versions versions) throws Exception {
+        assertThat(versions.run(SpringListeners.class, folder, broker.address()).rows(folder))
                 .containsOnly(
                         entry("single", Row.each(RECORDS, 1_110)),
                         entry("Kafka stream", Row.each(RECORDS, 100)),
                         entry("Kafka nested", Row.each(RECORDS, 100)),
                         entry(SpringListeners.Typed.class.getName() + ".receive", Row.each(RECORDS, 100)),
-                        entry("batch", Row.each(RECORDS / 4, 440)),
+                        entry("batch", Row.batched(RECORDS, 4, 110)),
+                        entry("Kafka queue", Row.batched(RECORDS, 4, 101)),
                         entry(SpringListeners.class.getName() + ".clean (failed)", Row.each(2, 1_110)));
+    }
+
+    @Test
+    void keepsTheRowsOfBatchesForOldBaselines() throws Exception {
+        assertThat(new ServiceRun(SpringListeners.class, broker.address())
+                        .option("rows=1")
+                        .rows(folder))
+                .contains(entry("batch", Row.each(RECORDS / 4, 440)), entry("Kafka queue", Row.each(RECORDS, 100)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void countsTheFunctionsOfCloudStreamPerMessage(Versions versions) throws Exception {
+        ServiceRun run = versions.run(
+                CloudFunctions.class,
+                folder,
+                "--spring.cloud.stream.default-binder=kafka",
+                "--spring.kafka.bootstrap-servers=" + broker.address());
+
+        assertThat(run.rows(folder))
+                .containsOnly(
+                        entry("Kafka loop", Row.each(RECORDS, 10)),
+                        entry("Kafka each", Row.batched(RECORDS, CloudFunctions.BATCH, 10)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void givesEachSourceTopicTheWorkOfItsTopology(Versions versions) throws Exception {
+        assertThat(versions.run(StreamsShop.class, folder, broker.address()).rows(folder))
+                .containsOnly(
+                        entry("Kafka Streams loop", Row.each(RECORDS, 111)),
+                        entry("Kafka Streams each", Row.each(RECORDS, 110)),
+                        entry("Kafka Streams shop-*-KSTREAM-REPARTITION-*-repartition", Row.each(2 * RECORDS, 1_000)));
     }
 }

@@ -4,6 +4,9 @@ import static dev.postage.frameworks.messaging.RabbitShop.MESSAGES;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import dev.postage.frameworks.Clients;
 import dev.postage.frameworks.Row;
 import dev.postage.frameworks.ServiceRun;
 import java.nio.file.Path;
@@ -16,6 +19,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** RabbitMQ's client, against an embedded Qpid broker. */
 class RabbitMqIT {
@@ -48,12 +53,11 @@ class RabbitMqIT {
         launcher.shutdown();
     }
 
-    @Test
-    void namesConsumersByQueueAndLeavesListenersTheirRows(@TempDir Path folder) throws Exception {
-        int port =
-                ((Broker<?>) system.getContainer()).getPorts().iterator().next().getBoundPort();
-
-        assertThat(new ServiceRun(RabbitShop.class, Integer.toString(port)).rows(folder))
+    @ParameterizedTest
+    @EnumSource
+    void namesConsumersByQueueAndLeavesListenersTheirRows(Versions versions, @TempDir Path folder) throws Exception {
+        assertThat(versions.run(RabbitShop.class, folder, Integer.toString(port()))
+                        .rows(folder))
                 .containsOnly(
                         entry("RabbitMQ orders", Row.each(MESSAGES, 110)),
                         entry("RabbitMQ refunds", Row.each(MESSAGES, 110)),
@@ -63,6 +67,32 @@ class RabbitMqIT {
                         entry("RabbitMQ news.anonymous.* (failed)", Row.each(MESSAGES, 110)),
                         entry(RabbitShop.Typed.class.getName() + ".receive", Row.each(MESSAGES, 110)),
                         entry("simple", Row.each(MESSAGES, 110)),
-                        entry("direct", Row.each(MESSAGES, 110)));
+                        entry("direct", Row.each(MESSAGES, 110)),
+                        entry("batch", Row.batched(MESSAGES, RabbitShop.BATCH, 110)),
+                        entry("RabbitMQ bulk", Row.batched(MESSAGES, RabbitShop.BATCH, 110)));
+    }
+
+    @Test
+    void countsTheFunctionsOfCloudStreamPerMessage(@TempDir Path folder) throws Exception {
+        var broker = new ConnectionFactory();
+        broker.setHost(Clients.HOST);
+        broker.setPort(port());
+        try (Connection connection = broker.newConnection()) {
+            RabbitShop.fill(connection.createChannel(), "loop");
+            RabbitShop.fill(connection.createChannel(), "each");
+        }
+        ServiceRun run = new ServiceRun(
+                CloudFunctions.class,
+                "--spring.cloud.stream.default-binder=rabbit",
+                "--spring.rabbitmq.addresses=" + Clients.HOST + ":" + port());
+
+        assertThat(run.rows(folder))
+                .containsOnly(
+                        entry("RabbitMQ loop", Row.each(MESSAGES, 10)),
+                        entry("RabbitMQ each", Row.batched(MESSAGES, CloudFunctions.BATCH, 10)));
+    }
+
+    private static int port() {
+        return ((Broker<?>) system.getContainer()).getPorts().iterator().next().getBoundPort();
     }
 }

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import org.springframework.amqp.AmqpRejectAndDontRequeueException;
+import org.springframework.amqp.core.AcknowledgeMode;
+import org.springframework.amqp.core.BatchMessageListener;
+import org.springframework.amqp.core.Message;
 import org.springframework.amqp.rabbit.annotation.EnableRabbit;
 import org.springframework.amqp.rabbit.annotation.RabbitHandler;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
@@ -33,6 +35,7 @@ import org.springframework.context.annotation.Import;
 class RabbitShop {
 
     static final int MESSAGES = 12;
+    static final int BATCH = 4;
 
     private static final ConnectionFactory BROKER = new ConnectionFactory();
     private static final Semaphore DONE = new Semaphore(0);
@@ -45,11 +48,12 @@ class RabbitShop {
         try (Connection connection = BROKER.newConnection()) {
             consumeWithOneObject(connection.createChannel());
             consumeWithLambdas(connection.createChannel());
-            for (String queue : List.of("simple", "direct", "typed", "lambda", "news.anonymous.x7Yz")) {
+            for (String queue :
+                    List.of("simple", "direct", "typed", "lambda", "news.anonymous.x7Yz", "bulk", "batch")) {
                 fill(connection.createChannel(), queue);
             }
             var context = new AnnotationConfigApplicationContext(RabbitShop.class);
-            DONE.acquire(10 * MESSAGES);
+            DONE.acquire(12 * MESSAGES);
             context.close();
         }
     }
@@ -80,7 +84,7 @@ class RabbitShop {
                 tag -> {});
     }
 
-    private static String fill(Channel channel, String name) throws IOException {
+    static String fill(Channel channel, String name) throws IOException {
         String queue = channel.queueDeclare(name, false, false, true, Map.of()).getQueue();
         for (int i = 0; i < MESSAGES; i++) {
             channel.basicPublish("", queue, null, new byte[1]);
@@ -106,13 +110,37 @@ class RabbitShop {
     static SimpleMessageListenerContainer withoutAnnotation() {
         var container = new SimpleMessageListenerContainer(new CachingConnectionFactory(BROKER));
         container.setQueueNames("lambda", "news.anonymous.x7Yz");
+        container.setAcknowledgeMode(AcknowledgeMode.NONE);
         container.setMessageListener(message -> {
             handle();
             if (message.getMessageProperties().getConsumerQueue().startsWith("news")) {
-                throw new AmqpRejectAndDontRequeueException("out of date");
+                throw new IllegalStateException("out of date");
             }
         });
         return container;
+    }
+
+    @Bean
+    static SimpleRabbitListenerContainerFactory batchContainers() {
+        var factory = simpleContainers();
+        factory.setBatchListener(true);
+        factory.setConsumerBatchEnabled(true);
+        factory.setBatchSize(BATCH);
+        factory.setReceiveTimeout(3_000L);
+        return factory;
+    }
+
+    @Bean
+    static SimpleMessageListenerContainer batchesWithoutAnnotation() {
+        var container = batchContainers().createListenerContainer();
+        container.setQueueNames("bulk");
+        container.setMessageListener((BatchMessageListener) messages -> messages.forEach(message -> handle()));
+        return container;
+    }
+
+    @RabbitListener(queues = "batch", containerFactory = "batchContainers")
+    void batch(List<Message> messages) {
+        messages.forEach(message -> handle());
     }
 
     @RabbitListener(queues = "typed", containerFactory = "directContainers")

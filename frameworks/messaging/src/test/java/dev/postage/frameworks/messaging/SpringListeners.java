@@ -2,6 +2,7 @@ package dev.postage.frameworks.messaging;
 
 import dev.postage.frameworks.Work;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -16,6 +17,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -39,8 +41,10 @@ class SpringListeners {
 
     public static void main(String[] arguments) throws Exception {
         System.setProperty("broker", arguments[0]);
+        // groups remember what an earlier run has read
+        System.setProperty("run", UUID.randomUUID().toString());
         var context = new AnnotationConfigApplicationContext(SpringListeners.class);
-        DONE.acquire(6 * PlainConsumers.RECORDS + 4);
+        DONE.acquire(7 * PlainConsumers.RECORDS + 4);
         context.close();
     }
 
@@ -60,6 +64,16 @@ class SpringListeners {
     }
 
     @Bean
+    static ConcurrentMessageListenerContainer<String, String> batchesWithoutAnnotation() {
+        var container = container("queue");
+        container.setupMessageListener((BatchMessageListener<String, String>) records -> {
+            Work.times(records.size());
+            records.forEach(record -> task());
+        });
+        return container;
+    }
+
+    @Bean
     static KafkaMessageDrivenChannelAdapter<String, String> integrationFlow() {
         var adapter = new KafkaMessageDrivenChannelAdapter<>(container("nested"));
         adapter.setOutputChannel(new FixedSubscriberChannel(message -> task()));
@@ -68,18 +82,18 @@ class SpringListeners {
 
     private static ConcurrentMessageListenerContainer<String, String> container(String topic) {
         var container = kafkaListenerContainerFactory().createContainer(topic);
-        container.getContainerProperties().setGroupId(topic);
+        container.getContainerProperties().setGroupId(topic + System.getProperty("run"));
         return container;
     }
 
-    @KafkaListener(topics = "loop", groupId = "single")
+    @KafkaListener(topics = "loop", groupId = "single-${run}")
     @Transactional
     void single(ConsumerRecord<String, String> record) {
         PlainConsumers.handle(record);
         POOL.execute(SpringListeners::task);
     }
 
-    @KafkaListener(topics = "each", groupId = "batch", batch = "true")
+    @KafkaListener(topics = "each", groupId = "batch-${run}", batch = "true")
     void batch(List<ConsumerRecord<String, String>> records) {
         for (ConsumerRecord<String, String> record : records) {
             PlainConsumers.handle(record);
@@ -87,8 +101,8 @@ class SpringListeners {
         POOL.execute(() -> records.forEach(record -> task()));
     }
 
-    @Scheduled(initialDelay = 1)
-    @Scheduled(initialDelay = 2)
+    @Scheduled(initialDelay = 1, fixedDelay = 3_600_000)
+    @Scheduled(initialDelay = 2, fixedDelay = 3_600_000)
     @Transactional
     void clean() {
         Work.times(10);
@@ -101,7 +115,7 @@ class SpringListeners {
         DONE.release();
     }
 
-    @KafkaListener(topics = "pool", groupId = "typed")
+    @KafkaListener(topics = "pool", groupId = "typed-${run}")
     static class Typed {
         @KafkaHandler
         void receive(String value) {
