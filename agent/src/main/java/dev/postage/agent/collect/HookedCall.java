@@ -51,11 +51,13 @@ final class HookedCall implements Call {
     }
 
     /** Tells the thread's running calls that a request has begun inside them. */
-    static void begun(PostageThread state, Request request) {
+    static void begun(PostageThread state, TrackedRequest request) {
         for (HookedCall call = (HookedCall) state.hookedCall; call != null; call = call.around) {
             call.lastBegun = request;
         }
-        if (state.hookedCall instanceof HookedCall call && call.announced != null && state.request() == null) {
+        // a guessed handler in there is a converter or the like
+        boolean listener = !request.guessed && state.request() == null;
+        if (listener && state.hookedCall instanceof HookedCall call && call.announced != null) {
             call.announced.assignTo(request);
         }
     }

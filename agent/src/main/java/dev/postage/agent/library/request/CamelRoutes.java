@@ -167,7 +167,7 @@ final class CamelRoutes implements Framework {
         @Override
         public void enter(Call call) {
             Request current = call.current();
-            if ((Boolean) Members.field(call.self(), "parallelProcessing")) {
+            if (current != Request.NONE && (Boolean) Members.field(call.self(), "parallelProcessing")) {
                 call.detach();
                 call.resume(current);
             }

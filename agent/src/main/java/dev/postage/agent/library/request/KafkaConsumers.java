@@ -63,7 +63,7 @@ final class KafkaConsumers implements Framework {
 
         @Override
         public boolean appliesTo(String className, String superName) {
-            boolean inRoute = version > 1 && className.startsWith("org/apache/camel/");
+            boolean inRoute = version > 1 && className.contains("org/apache/camel/");
             return !Hooks.isJdk(className) && !MessageRelays.contains(className) && !inRoute;
         }
 
