@@ -20,7 +20,11 @@
     <module>quarkus</module>
     <module>reactive</module>
     <module>reactive-latest</module>
+    <module>routers</module>
+    <module>routers-latest</module>
     <module>servlet</module>
+    <module>servlet-latest</module>
+    <module>servlet-oldest</module>
   </modules>
 
   <properties>

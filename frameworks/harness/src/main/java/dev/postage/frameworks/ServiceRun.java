@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs a program with the agent, as a user would. The program starts a server, sends it requests, and exits. */
 public final class ServiceRun {
@@ -74,6 +75,25 @@ public final class ServiceRun {
     /** Leaves out the jars whose names begin like this. */
     public ServiceRun withoutJars(String prefix) {
         classPath.removeIf(entry -> new File(entry).getName().startsWith(prefix));
+        return this;
+    }
+
+    /**
+     * Moves a package, in the program and in the jars whose names begin with one of the prefixes, so that the program uses a shaded copy of them.
+     *
+     * @param folder receives the new jars
+     */
+    public ServiceRun relocating(String from, String to, Path folder, String... prefixes) throws IOException {
+        assertThat(classPath).anyMatch(entry -> new File(entry).getName().startsWith(prefixes[0]));
+        for (int i = 0; i < classPath.size(); i++) {
+            Path entry = Path.of(classPath.get(i));
+            if (entry.endsWith("test-classes")
+                    || Stream.of(prefixes).anyMatch(entry.getFileName().toString()::startsWith)) {
+                Path jar = folder.resolve(i + ".jar");
+                new Relocation(from, to).copy(entry, jar);
+                classPath.set(i, jar.toString());
+            }
+        }
         return this;
     }
 

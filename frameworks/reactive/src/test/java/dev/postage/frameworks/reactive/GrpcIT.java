@@ -2,6 +2,7 @@ package dev.postage.frameworks.reactive;
 
 import dev.postage.frameworks.Clients;
 import dev.postage.frameworks.Row;
+import dev.postage.frameworks.Rows;
 import dev.postage.frameworks.ServiceRun;
 import java.nio.file.Path;
 import java.util.List;

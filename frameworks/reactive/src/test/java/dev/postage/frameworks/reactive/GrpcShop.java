@@ -1,6 +1,7 @@
 package dev.postage.frameworks.reactive;
 
 import dev.postage.frameworks.Clients;
+import dev.postage.frameworks.Driver;
 import dev.postage.frameworks.Work;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

@@ -1,5 +1,6 @@
 package dev.postage.frameworks.reactive;
 
+import dev.postage.frameworks.Rows;
 import dev.postage.frameworks.ServiceRun;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

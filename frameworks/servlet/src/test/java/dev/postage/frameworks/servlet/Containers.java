@@ -9,6 +9,9 @@ import io.undertow.servlet.api.DeploymentManager;
 import io.undertow.servlet.api.ServletContainerInitializerInfo;
 import io.undertow.servlet.util.ImmediateInstanceFactory;
 import jakarta.servlet.ServletContainerInitializer;
+import jakarta.servlet.ServletContextEvent;
+import jakarta.servlet.ServletContextListener;
+import jakarta.servlet.ServletException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
@@ -54,13 +57,25 @@ final class Containers {
             Server server = new Server(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             ServletContextHandler context = new ServletContextHandler();
             context.setContextPath("/shop");
-            context.addServletContainerInitializer(application);
+            context.addEventListener(new Initializes(application));
             ErrorPageErrorHandler pages = new ErrorPageErrorHandler();
             pages.addErrorPage(500, "/error");
             context.setErrorHandler(pages);
             server.setHandler(context);
             server.start();
             return server.getURI().getPort();
+        }
+    }
+
+    /** Jetty 9 takes no initialisers. */
+    private record Initializes(ServletContainerInitializer application) implements ServletContextListener {
+        @Override
+        public void contextInitialized(ServletContextEvent event) {
+            try {
+                application.onStartup(Set.of(), event.getServletContext());
+            } catch (ServletException e) {
+                throw new IllegalStateException(e);
+            }
         }
     }
 

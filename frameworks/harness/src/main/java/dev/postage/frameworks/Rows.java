@@ -1,35 +1,33 @@
-package dev.postage.frameworks.reactive;
+package dev.postage.frameworks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.frameworks.Clients;
-import dev.postage.frameworks.Row;
-import dev.postage.frameworks.ServiceRun;
 import java.util.HashMap;
 import java.util.Map;
 
 /** The rows that a test expects. */
-final class Rows {
+public final class Rows {
 
     private final Map<String, Row> rows = new HashMap<>();
 
     /** Adds rows of {@link Clients#TIMES} requests, each with that many units of work. */
-    Rows with(long units, String... names) {
+    public Rows with(long units, String... names) {
         for (String name : names) {
             rows.put(name, Row.each(Clients.TIMES, units));
         }
         return this;
     }
 
-    Rows with(String name, Row row) {
+    /** Adds any other row. */
+    public Rows with(String name, Row row) {
         rows.put(name, row);
         return this;
     }
 
     /** Also asserts that every request has ended, and that no request has kept a thread that it started. */
-    void assertIn(RawCounts counts) {
+    public void assertIn(RawCounts counts) {
         assertThat(ServiceRun.rows(counts)).containsExactlyInAnyOrderEntriesOf(rows);
         ServiceCounts service = counts.service().orElseThrow();
         assertThat(service.busyThreads()).isZero();

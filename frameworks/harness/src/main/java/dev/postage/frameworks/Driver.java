@@ -1,19 +1,20 @@
-package dev.postage.frameworks.reactive;
+package dev.postage.frameworks;
 
-import dev.postage.frameworks.Work;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** A thread that answers for all requests, as a database driver's does. Its queue is no executor, so nothing is handed over to it. */
-final class Driver {
+public final class Driver {
 
     private final BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
 
-    Driver() {
+    /** Starts the thread. */
+    public Driver() {
         new Thread(this::serve, "driver").start();
     }
 
-    void later(Runnable answer) {
+    /** Runs the answer on that thread. */
+    public void later(Runnable answer) {
         answers.add(answer);
     }
 
