@@ -37,6 +37,8 @@ public final class ServiceRun {
     public ServiceRun(Class<?> main, String... arguments) {
         program.add(main.getName());
         program.addAll(List.of(arguments));
+        // otherwise the program's clients and drivers would get rows as the handlers of an unknown framework
+        options.add("own=" + Launcher.class.getName());
     }
 
     /** Adds an agent option, such as {@code tree=on}. */
