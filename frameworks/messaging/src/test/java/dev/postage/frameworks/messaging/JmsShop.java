@@ -119,7 +119,6 @@ class JmsShop {
         container.setConnectionFactory(broker);
         container.setDestinationName(queue);
         container.setMessageListener(listener);
-        container.setErrorHandler(failure -> {});
         return container;
     }
 
