@@ -1,5 +1,6 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.BlockedTime;
 import dev.postage.report.cost.Cost;
@@ -25,7 +26,7 @@ final class SocketLimits {
         return switch (metric.type()) {
             // those of a client that does not wait for each answer can be anything up to its writes
             case SOCKET_ROUND_TRIPS ->
-                before.spread().width(metric) == 0 && now.spread().width(metric) == 0;
+                before.spread().width(metric) == 0 && now.spread().width(metric) == 0 && !AwaitedAnswers.areNew(before.fingerprint(), now.fingerprint());
             // further writes to a socket that never had TCP_NODELAY are a matter for the limit on writes
             case SOCKET_WRITES_DELAYED ->
                 5 * (promptWrites(before) - promptWrites(now)) > now.figures().messages();

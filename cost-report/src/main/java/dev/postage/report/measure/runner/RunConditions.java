@@ -1,5 +1,6 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.JvmCommands;
@@ -79,6 +80,9 @@ final class RunConditions {
                 plan.threads().isByDeliveries()
                         ? Fingerprint.DELIVERING
                         : patterns(plan.threads().globs().stream().map(Glob::pattern)));
+        if (plan.threads().namesRequests()) {
+            entries.putAll(AwaitedAnswers.entries(run));
+        }
         if (!plan.inside().isEmpty()) {
             entries.put(
                     Fingerprint.INSIDE,

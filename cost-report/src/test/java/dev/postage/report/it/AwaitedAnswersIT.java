@@ -1,0 +1,96 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The round trips of a client that writes in a task and reads on a thread of its own. */
+@Tag("ci")
+final class AwaitedAnswersIT {
+
+    /** Without a number of messages, it is a service. */
+    private static final String SHOP = """
+            import com.sun.net.httpserver.HttpServer;
+            import java.net.*;
+            import java.util.concurrent.*;
+            public class Shop {
+                static final Semaphore ANSWERS = new Semaphore(0);
+                static final ExecutorService WRITER = Executors.newSingleThreadExecutor();
+                static Socket client;
+                static void prices() {
+                    for (int i = 0; i < TIMES; i++) { WRITER.submit(Shop::ask); ANSWERS.acquireUninterruptibly(); }
+                }
+                static int ask() throws Exception { client.getOutputStream().write(1); return 0; }
+                static void call(URL url) throws Exception { url.openStream().close(); }
+                public static void main(String[] arguments) throws Exception {
+                    InetAddress host = InetAddress.getByName("127.0.0.1");
+                    ServerSocket echo = new ServerSocket(0, 1, host);
+                    client = new Socket(host, echo.getLocalPort());
+                    Socket peer = echo.accept();
+                    ExecutorService loops = Executors.newCachedThreadPool();
+                    loops.submit(() -> peer.getInputStream().transferTo(peer.getOutputStream()));
+                    loops.submit(() -> { while (client.getInputStream().read() >= 0) ANSWERS.release(); return 0; });
+                    HttpServer server = HttpServer.create(new InetSocketAddress(host, Integer.parseInt(arguments[0])), 0);
+                    server.createContext("/prices", exchange -> { prices(); exchange.sendResponseHeaders(204, -1); exchange.close(); });
+                    server.start();
+                    if (arguments.length > 1) {
+                        URL url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/prices").toURL();
+                        for (int i = Integer.parseInt(arguments[1]); i > 0; i--) call(url);
+                        System.exit(0);
+                    }
+                }
+            }
+            """;
+
+    private static final List<String> SERVICE = List.of(
+            "--load", "curl -fsS --noproxy '*' 'http://127.0.0.1:{port}/prices?[1-{n}]'", "--", "-cp", "classes", "Shop", "{port}");
+
+    private static final List<String> REQUESTS = List.of(
+            "--delivery", "Shop#call", "--threads", "request: GET /prices", "--no-lines", "--", "-cp", "classes", "Shop", "0", "{n}");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void namesTheLineThatHandedTheWriteOver() throws Exception {
+        compile(1);
+        count(SERVICE, "--save-baseline").ends(0);
+        compile(5);
+
+        assertThat(count(SERVICE, "--baseline").ends(3).out())
+                .contains("GET /prices: each message waits for 5 round trips instead of 1")
+                .containsPattern("Shop.prices\\(Shop.java:9\\).*\\+4 round trips");
+    }
+
+    @Test
+    void anOlderBaselineOfRequestsDoesNotTakeThemForARegression() throws Exception {
+        compile(2);
+        count(REQUESTS, "--save-baseline").ends(0);
+        Path file = folder.resolve("baselines/main.txt");
+        String withoutRoundTrips = Files.readString(file).replaceAll("(socket\\.roundtrips) 60\\b", "$1 0");
+        Files.writeString(file, withoutRoundTrips);
+        assertThat(count(REQUESTS, "--baseline").ends(3).out()).contains("2 round trips");
+
+        Files.writeString(file, withoutRoundTrips.replaceAll("(?m)^.*awaitedAnswers.*\\n", ""));
+        count(REQUESTS, "--baseline").ends(0);
+    }
+
+    private void compile(int times) throws Exception {
+        Sources.compile(folder.resolve("classes"), "", Map.of("Shop", SHOP.replace("TIMES", Integer.toString(times))));
+    }
+
+    private CommandLineRun count(List<String> program, String option) throws IOException {
+        return CommandLineRun.of(
+                folder,
+                Stream.concat(Stream.of("count", "--at", "1,30,60", option, "main"), program.stream())
+                        .toArray(String[]::new));
+    }
+}
