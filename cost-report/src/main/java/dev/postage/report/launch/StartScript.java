@@ -155,6 +155,6 @@ public record StartScript(ChildJvm jvm, ScenarioLauncher launcher, PrintStream c
     /** A load runs in its service's directory, which the script has changed. */
     private static Load inDirectoryOf(Program given, Load load) {
         String quoted = given.directory().toAbsolutePath().toString().replace("'", "'\\''");
-        return new Load("cd '" + quoted + "' || exit\n" + load.command(), load.ready());
+        return new Load("cd '" + quoted + "' || exit\n" + load.command(), load.ready(), load.rows());
     }
 }

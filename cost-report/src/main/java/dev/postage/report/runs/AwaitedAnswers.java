@@ -22,6 +22,7 @@ public final class AwaitedAnswers {
 
     /** Whether a measurement has such round trips, and its baseline was saved before they were counted. */
     public static boolean areNew(Fingerprint baseline, Fingerprint now) {
-        return !baseline.entries().containsKey(ENTRY) && SOME.equals(now.entries().get(ENTRY));
+        return !baseline.entries().containsKey(ENTRY)
+                && SOME.equals(now.entries().get(ENTRY));
     }
 }

@@ -1,11 +1,11 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.BlockedTime;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.runs.Counts;
 
 /** Decides when the default limits on round trips, delayed writes and blocked time can tell a regression from timing. */
@@ -26,7 +26,9 @@ final class SocketLimits {
         return switch (metric.type()) {
             // those of a client that does not wait for each answer can be anything up to its writes
             case SOCKET_ROUND_TRIPS ->
-                before.spread().width(metric) == 0 && now.spread().width(metric) == 0 && !AwaitedAnswers.areNew(before.fingerprint(), now.fingerprint());
+                before.spread().width(metric) == 0
+                        && now.spread().width(metric) == 0
+                        && !AwaitedAnswers.areNew(before.fingerprint(), now.fingerprint());
             // further writes to a socket that never had TCP_NODELAY are a matter for the limit on writes
             case SOCKET_WRITES_DELAYED ->
                 5 * (promptWrites(before) - promptWrites(now)) > now.figures().messages();

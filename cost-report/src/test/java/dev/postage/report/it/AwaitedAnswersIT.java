@@ -2,6 +2,7 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.sample.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +52,26 @@ final class AwaitedAnswersIT {
             """;
 
     private static final List<String> SERVICE = List.of(
-            "--load", "curl -fsS --noproxy '*' 'http://127.0.0.1:{port}/prices?[1-{n}]'", "--", "-cp", "classes", "Shop", "{port}");
+            "--load",
+            "curl -fsS --noproxy '*' 'http://127.0.0.1:{port}/prices?[1-{n}]'",
+            "--",
+            "-cp",
+            "classes",
+            "Shop",
+            "{port}");
 
     private static final List<String> REQUESTS = List.of(
-            "--delivery", "Shop#call", "--threads", "request: GET /prices", "--no-lines", "--", "-cp", "classes", "Shop", "0", "{n}");
+            "--delivery",
+            "Shop#call",
+            "--threads",
+            "request: GET /prices",
+            "--no-lines",
+            "--",
+            "-cp",
+            "classes",
+            "Shop",
+            "0",
+            "{n}");
 
     @TempDir
     private Path folder;

@@ -1,11 +1,11 @@
 package dev.postage.report.measure.runner;
 
-import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.JvmCommands;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.PlatformChange;
