@@ -45,6 +45,7 @@ final class PackageSummary {
             PlatformChange.PROGRAM_DIGEST,
             Observations.DATE,
             Observations.SOCKET_OPTIONS,
+            Observations.AWAITED_ANSWERS,
             Observations.TEST_INPUTS,
             Observations.TEST_SHARED);
 

@@ -7,7 +7,7 @@ import java.util.Map;
  * They lack the round trips whose answers an event loop has read, so these must not look like a regression.
  */
 public final class AwaitedAnswers {
-    private static final String ENTRY = Fingerprint.PROGRAM + "awaitedAnswers";
+    private static final String ENTRY = Observations.AWAITED_ANSWERS;
     private static final String SOME = "some";
 
     /** The agent's stand-in for the method that made such a round trip. */

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.UncountedCode;
 import java.util.Optional;
 import java.util.Set;
 
@@ -54,7 +55,17 @@ public final class Observations {
      */
     public static final String SOCKET_OPTIONS = Fingerprint.PROGRAM + "socketOptions";
 
-    private static final Set<String> NAMES = Set.of(SOCKET_OPTIONS, DATE, RANDOM, PENDING_TASKS, LIBRARY_WARNINGS);
+    /** Whether requests had {@link AwaitedAnswers}. Absent in older files, and unless a scenario counts requests. */
+    public static final String AWAITED_ANSWERS = Fingerprint.PROGRAM + "awaitedAnswers";
+
+    private static final Set<String> NAMES = Set.of(
+            SOCKET_OPTIONS,
+            DATE,
+            RANDOM,
+            PENDING_TASKS,
+            LIBRARY_WARNINGS,
+            AWAITED_ANSWERS,
+            UncountedCode.IN_BACKGROUND);
 
     private Observations() {}
 

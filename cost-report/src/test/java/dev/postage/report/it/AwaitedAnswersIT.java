@@ -92,7 +92,7 @@ final class AwaitedAnswersIT {
         compile(2);
         count(REQUESTS, "--save-baseline").ends(0);
         Path file = folder.resolve("baselines/main.txt");
-        String withoutRoundTrips = Files.readString(file).replaceAll("(socket\\.roundtrips) 60\\b", "$1 0");
+        String withoutRoundTrips = Files.readString(file).replace("  metric socket.roundtrips 2\n", "");
         Files.writeString(file, withoutRoundTrips);
         assertThat(count(REQUESTS, "--baseline").ends(3).out()).contains("2 round trips");
 
@@ -107,7 +107,7 @@ final class AwaitedAnswersIT {
     private CommandLineRun count(List<String> program, String option) throws IOException {
         return CommandLineRun.of(
                 folder,
-                Stream.concat(Stream.of("count", "--at", "1,30,60", option, "main"), program.stream())
+                Stream.concat(Stream.of("count", "--at", "30,60", option, "main"), program.stream())
                         .toArray(String[]::new));
     }
 }
