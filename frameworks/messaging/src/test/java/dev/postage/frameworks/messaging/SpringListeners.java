@@ -88,7 +88,7 @@ class SpringListeners {
 
     @KafkaListener(topics = "loop", groupId = "single-${run}")
     @Transactional
-    void single(ConsumerRecord<String, String> record) {
+    public void single(ConsumerRecord<String, String> record) {
         PlainConsumers.handle(record);
         POOL.execute(SpringListeners::task);
     }
@@ -104,7 +104,7 @@ class SpringListeners {
     @Scheduled(initialDelay = 1, fixedDelay = 3_600_000)
     @Scheduled(initialDelay = 2, fixedDelay = 3_600_000)
     @Transactional
-    void clean() {
+    public void clean() {
         Work.times(10);
         POOL.execute(SpringListeners::task);
         throw new IllegalStateException("out of stock");
