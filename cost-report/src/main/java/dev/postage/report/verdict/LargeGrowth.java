@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * Large growth that the limits of no row have caught.
  *
- * @param before per message for {@link Part#MESSAGE}, and otherwise a total
+ * @param before per message for {@link Part#MESSAGE} and {@link Part#OWN_CODE}, and otherwise a total
  * @param fails whether it fails the check; otherwise it is a notice
  * @param site where it most likely comes from
  */
@@ -26,7 +26,9 @@ public record LargeGrowth(Part part, MetricId metric, Amount before, Amount now,
         /** The largest run, if neither its startup nor its messages explain the growth. */
         WHOLE_RUN,
         /** What a suite's background threads do for no test or request. */
-        REMAINDER
+        REMAINDER,
+        /** One method of a service that runs outside its rows, without what it calls. Any growth there may hide more. */
+        OWN_CODE
     }
 
     /**

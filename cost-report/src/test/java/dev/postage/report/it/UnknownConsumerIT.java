@@ -103,6 +103,10 @@ final class UnknownConsumerIT {
                 .contains("the whole service", "shop.Shop#ship ran once per message", "--delivery 'shop.Shop#ship'");
         assertThat(saved()).containsOnlyKeys("shop.Shop");
 
+        write("kept = order.toCharArray();", POLLS);
+        assertThat(count("--baseline", "main").ends(0).out())
+                .contains("More work in a method outside any row", "shop.Shop.ship", "1 with a notice");
+
         write(WASTE, POLLS);
 
         assertThat(count("--baseline", "main").ends(3).out()).contains(WASTE_LINE, "objects<=+10%+5");

@@ -40,6 +40,7 @@ public final class GrowthFormatter {
             case MESSAGE -> "per message";
             case STARTUP -> "at startup";
             case WHOLE_RUN -> "during warm-up or shutdown";
+            case OWN_CODE -> "in a method outside any row, not counting what it calls";
             case REMAINDER -> "on background threads";
         };
     }

@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.report.cost.Metric;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
@@ -45,7 +46,7 @@ public final class ScenarioBooks {
     public static List<LargeGrowth> notices(Judged judged) {
         return judged.comparable().stream()
                 .map(before -> new ScenarioBooks(judged, before))
-                .flatMap(books -> Stream.concat(books.perMessage(), books.oneTime().stream()))
+                .flatMap(books -> Stream.of(books.perMessage(), books.ownCode().stream(), books.oneTime().stream()).flatMap(found -> found))
                 .toList();
     }
 
@@ -78,6 +79,32 @@ public final class ScenarioBooks {
                         Part.MESSAGE, metric, before.figures().steady(metric), cost.steady(metric), false, site()));
     }
 
+    /**
+     * A consumer without a row can grow a lot within the noise of its library's threads. But the instructions of its own methods
+     * do not vary, and they change with its code.
+     */
+    private Optional<LargeGrowth> ownCode() {
+        if (Culprits.mayExplain(judged) || !before.fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
+            return Optional.empty();
+        }
+        long messages = cost.figures().messages();
+        return grown().filter(growth -> before.isOwn(growth.method()))
+                .filter(growth -> isCertain(growth.before().instructions(), growth.more().instructions(), messages))
+                .findFirst()
+                .map(growth -> new LargeGrowth(
+                        Part.OWN_CODE,
+                        Metric.INSTRUCTIONS,
+                        new Amount(growth.before().instructions(), messages),
+                        new Amount(growth.now().instructions(), messages),
+                        false,
+                        Optional.of(LargeGrowth.Site.of(growth.method()))));
+    }
+
+    /** A loop that polls runs more often by chance, but hardly by the same number of instructions for each message. */
+    private static boolean isCertain(long earlier, long more, long messages) {
+        return more >= messages && (more % messages == 0 || more > earlier);
+    }
+
     private boolean isBackground() {
         return cost.serviceRow().filter(row -> !row.isEndpoint()).isPresent();
     }
@@ -85,12 +112,6 @@ public final class ScenarioBooks {
     private boolean isLarge(Measure measure) {
         Amount most = before.highestExpected(measure);
         Amount least = cost.lowest(measure);
-        if (isBackground()
-                && LargeGrowth.exceeds(LimitProfile.SERVICE_WHOLE, measure.id(), most, least)
-                && before.fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)
-                && grown().stream().anyMatch(before::isOwn)) {
-            return true;
-        }
         return least.difference() / LARGE_FACTOR > most.difference()
                 && (measure.id().type().onRequest()
                         || LargeGrowth.exceeds(LimitProfile.NOTICE, measure.id(), most, least));
@@ -108,17 +129,14 @@ public final class ScenarioBooks {
 
     /** The program's own method that grew most, because most of the growth is usually in what that calls. */
     private Optional<LargeGrowth.Site> site() {
-        List<MethodKey> grown = grown();
+        List<MethodKey> grown = grown().map(MethodGrowth::method).toList();
         return Stream.concat(grown.stream().filter(before::isOwn), grown.stream())
                 .findFirst()
                 .map(LargeGrowth.Site::of);
     }
 
-    private List<MethodKey> grown() {
-        return judged.changed(Integer.MAX_VALUE).stream()
-                .filter(MethodGrowth::grew)
-                .map(MethodGrowth::method)
-                .toList();
+    private Stream<MethodGrowth> grown() {
+        return judged.changed(Integer.MAX_VALUE).stream().filter(MethodGrowth::grew);
     }
 
     private List<LargeGrowth> oneTime() {
