@@ -1,5 +1,7 @@
 package dev.postage.report.runs;
 
+import java.util.stream.Stream;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.request.Hooks;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +11,7 @@ import java.util.stream.Collectors;
  * Decides which rows a service under load gets.
  *
  * @param version that of the agent's rules, from 1 to {@link Hooks#ROWS_VERSION}
- * @param saved the names of the rows in the baseline
+ * @param saved the names of the rows in the baseline, with the total; empty without one
  */
 public record RowRules(int version, Set<String> saved) {
 
@@ -32,17 +34,27 @@ public record RowRules(int version, Set<String> saved) {
         return new RowRules(first ? 1 : Hooks.ROWS_VERSION, rows);
     }
 
+    /** The rules for further JVMs of a measurement, whose first JVM has shown these endpoints and handlers. */
+    public RowRules fixedTo(List<String> rows) {
+        return new RowRules(version, Stream.concat(rows.stream(), Stream.of(ServiceRow.TOTAL)).collect(Collectors.toSet()));
+    }
+
     /**
      * The rows that some rounds of the same size show. A handler that the agent has merely guessed needs to be called in step with
      * the messages. The calls of a timer or a socket's callback vary, and so would its row, so its work stays in the background.
+     * With a baseline, the guessed rows are those that it has, so that the background holds the same work as it did then.
      */
     public Set<String> rowsOf(List<LoadRound> rounds) {
         return rounds.stream()
                 .flatMap(round -> round.after().handled().entrySet().stream())
-                .filter(row ->
-                        !row.getValue().isGuessed() || saved.contains(row.getKey()) || isInStep(row.getKey(), rounds))
+                .filter(row -> !row.getValue().isGuessed()
+                        || (saved.isEmpty() ? isInStep(row.getKey(), rounds) : isSaved(row.getKey())))
                 .map(row -> row.getKey())
                 .collect(Collectors.toSet());
+    }
+
+    private boolean isSaved(String row) {
+        return saved.contains(row) || saved.contains(row.replace(ServiceCounts.FAILED, ""));
     }
 
     private static boolean isInStep(String row, List<LoadRound> rounds) {

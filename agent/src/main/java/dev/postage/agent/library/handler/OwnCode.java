@@ -35,8 +35,11 @@ public final class OwnCode {
             "sbt",
             "worker.org.gradle"));
 
-    /** Parts of the names of the proxies and invokers that frameworks generate in the program's packages. */
-    private static final String[] GENERATED = {"/$", "$$", "$ByteBuddy", "$Hibernate", "_ClientProxy", "_Subclass"};
+    /** Parts of the names of what others put in the program's packages: generated proxies and invokers, and relocated libraries. */
+    private static final String[] FOREIGN = {
+        "/$", "$$", "$ByteBuddy", "$Hibernate", "_ClientProxy", "_Subclass",
+        "/com/fasterxml/", "/com/google/", "/io/netty/", "/org/apache/", "/org/eclipse/", "/shaded/"
+    };
 
     private final ClassPrefixes classes;
 
@@ -93,7 +96,7 @@ public final class OwnCode {
         if (!classes.contains(written) || written.startsWith("$")) {
             return false;
         }
-        for (String part : GENERATED) {
+        for (String part : FOREIGN) {
             if (written.contains(part)) {
                 return false;
             }

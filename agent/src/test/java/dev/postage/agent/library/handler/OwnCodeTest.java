@@ -42,9 +42,10 @@ class OwnCodeTest {
         "shop/Orders$1, true",
         "shop/Orders$$SpringCGLIB$$0, false",
         "shop/$Orders$Definition$Exec, false",
-        "shop/Orders_ClientProxy, false"
+        "shop/Orders_ClientProxy, false",
+        "shop/org/eclipse/jetty/server/Server, false"
     })
-    void leavesOutWhatFrameworksGenerate(String className, boolean own) {
+    void leavesOutGeneratedAndRelocatedClasses(String className, boolean own) {
         assertThat(OwnCode.of(List.of("shop")).orElseThrow().contains(className))
                 .isEqualTo(own);
     }

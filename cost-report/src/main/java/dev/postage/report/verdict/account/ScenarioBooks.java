@@ -84,7 +84,7 @@ public final class ScenarioBooks {
      * do not vary, and they change with its code.
      */
     private Optional<LargeGrowth> ownCode() {
-        if (Culprits.mayExplain(judged) || !before.fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
+        if (Culprits.mayExplain(judged) || !cost.runs().fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
             return Optional.empty();
         }
         long messages = cost.figures().messages();
