@@ -27,11 +27,22 @@ public final class HandlerShape {
             "test",
             "write");
 
+    /** Netty's callbacks around the messages of a connection. A client that connects for each message would keep them all in step. */
+    private static final List<String> CONNECTION_EVENTS = List.of(
+            "channelActive",
+            "channelInactive",
+            "channelReadComplete",
+            "channelRegistered",
+            "channelUnregistered",
+            "handlerAdded",
+            "handlerRemoved",
+            "initChannel");
+
     private HandlerShape() {}
 
     /** Whether the method could be one, if a library knows of it through a supertype or an annotation. */
     public static boolean fits(int access, String name, String descriptor) {
-        if ((access & NEVER_CALLED_BACK) != 0 || HELPERS.contains(name) || isSetter(name, descriptor)) {
+        if ((access & NEVER_CALLED_BACK) != 0 || HELPERS.contains(name) || CONNECTION_EVENTS.contains(name) || isSetter(name, descriptor)) {
             return false;
         }
         return !descriptor.startsWith("()") || isTask(name);
