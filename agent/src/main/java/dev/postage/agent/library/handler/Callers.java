@@ -11,7 +11,7 @@ public final class Callers {
 
     private static final ClassPrefixes JDK = new ClassPrefixes(List.of("java", "jdk", "sun", "com.sun"));
 
-    /** These call back to read, write or log an object. */
+    /** These call back to read, write, convert or log an object, or to manage a transaction. */
     private static final ClassPrefixes HELPERS = new ClassPrefixes(List.of(
             "ch.qos.logback",
             "com.esotericsoftware.kryo",
@@ -30,6 +30,9 @@ public final class Callers {
             "org.apache.logging",
             "org.glassfish.jaxb",
             "org.junit",
+            "org.springframework.beans",
+            "org.springframework.core",
+            "org.springframework.transaction",
             "tools.jackson"));
 
     /** A task that one of these runs is started by the clock, not by a message. */

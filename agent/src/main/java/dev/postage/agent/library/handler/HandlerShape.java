@@ -45,11 +45,11 @@ public final class HandlerShape {
         if ((access & NEVER_CALLED_BACK) != 0 || HELPERS.contains(name) || CONNECTION_EVENTS.contains(name) || isSetter(name, descriptor)) {
             return false;
         }
-        return !descriptor.startsWith("()") || isTask(name);
+        return descriptor.startsWith("()") ? isTask(name) : !descriptor.startsWith("(Ljava/lang/Throwable;");
     }
 
     /** Whether a method of this name that takes no message is the body of a task, which brings its message along. */
-    public static boolean isTask(String name) {
+    private static boolean isTask(String name) {
         return name.equals("run") || name.equals("call");
     }
 
