@@ -83,8 +83,7 @@ public enum LimitProfile {
             """),
 
     /** All threads are counted, so timing decides more here than in a row. Objects depend on it least. */
-    SERVICE_WHOLE(
-            SERVICE_TOTAL, "a service without rows", """
+    SERVICE_WHOLE(SERVICE_TOTAL, "a service without rows", """
             instructions             +25%+500
             objects                  +10%+5
             bytes                    +25%+1024

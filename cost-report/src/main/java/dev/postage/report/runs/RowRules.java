@@ -1,11 +1,11 @@
 package dev.postage.report.runs;
 
-import java.util.stream.Stream;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.request.Hooks;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which rows a service under load gets.
@@ -36,7 +36,9 @@ public record RowRules(int version, Set<String> saved) {
 
     /** The rules for further JVMs of a measurement, whose first JVM has shown these endpoints and handlers. */
     public RowRules fixedTo(List<String> rows) {
-        return new RowRules(version, Stream.concat(rows.stream(), Stream.of(ServiceRow.TOTAL)).collect(Collectors.toSet()));
+        return new RowRules(
+                version,
+                Stream.concat(rows.stream(), Stream.of(ServiceRow.TOTAL)).collect(Collectors.toSet()));
     }
 
     /**

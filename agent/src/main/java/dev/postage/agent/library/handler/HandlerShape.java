@@ -42,7 +42,10 @@ public final class HandlerShape {
 
     /** Whether the method could be one, if a library knows of it through a supertype or an annotation. */
     public static boolean fits(int access, String name, String descriptor) {
-        if ((access & NEVER_CALLED_BACK) != 0 || HELPERS.contains(name) || CONNECTION_EVENTS.contains(name) || isSetter(name, descriptor)) {
+        if ((access & NEVER_CALLED_BACK) != 0
+                || HELPERS.contains(name)
+                || CONNECTION_EVENTS.contains(name)
+                || isSetter(name, descriptor)) {
             return false;
         }
         return descriptor.startsWith("()") ? isTask(name) : !descriptor.startsWith("(Ljava/lang/Throwable;");

@@ -1,11 +1,11 @@
 package dev.postage.report.verdict.account;
 
-import dev.postage.report.cost.Metric;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.MethodKey;
@@ -46,7 +46,8 @@ public final class ScenarioBooks {
     public static List<LargeGrowth> notices(Judged judged) {
         return judged.comparable().stream()
                 .map(before -> new ScenarioBooks(judged, before))
-                .flatMap(books -> Stream.of(books.perMessage(), books.ownCode().stream(), books.oneTime().stream()).flatMap(found -> found))
+                .flatMap(books -> Stream.of(books.perMessage(), books.ownCode().stream(), books.oneTime().stream())
+                        .flatMap(found -> found))
                 .toList();
     }
 
@@ -84,12 +85,14 @@ public final class ScenarioBooks {
      * do not vary, and they change with its code.
      */
     private Optional<LargeGrowth> ownCode() {
-        if (Culprits.mayExplain(judged) || !cost.runs().fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
+        if (Culprits.mayExplain(judged)
+                || !cost.runs().fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
             return Optional.empty();
         }
         long messages = cost.figures().messages();
         return grown().filter(growth -> before.isOwn(growth.method()))
-                .filter(growth -> isCertain(growth.before().instructions(), growth.more().instructions(), messages))
+                .filter(growth ->
+                        isCertain(growth.before().instructions(), growth.more().instructions(), messages))
                 .findFirst()
                 .map(growth -> new LargeGrowth(
                         Part.OWN_CODE,
