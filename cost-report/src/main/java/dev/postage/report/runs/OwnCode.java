@@ -42,6 +42,12 @@ public record OwnCode(Set<String> prefixes) {
         return false;
     }
 
+    /** Whether a method is in a class that was generated, or relocated from a library, whatever its package. */
+    public static boolean isForeign(MethodKey method) {
+        return dev.postage.agent.library.handler.OwnCode.isForeign(
+                method.className().replace('.', '/'));
+    }
+
     /** Whether it is a method of an own class. A baseline's sum of a package and an allocated type are not methods. */
     public boolean declares(MethodKey method) {
         return !method.descriptor().isEmpty() && contains(method.className());

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Tells a thread pool that is filling up from a leak. Both retain threads and their thread-local values with each request, but a pool
- * stops. So the load is repeated until a round passes in which the threads have not grown, and that round decides what is retained.
+ * Tells a pool that is filling up from a leak. Both retain threads and their thread-local values, or a large buffer now and then, but a
+ * pool stops. So the load is repeated until a round passes in which those have not grown, and that round decides what is retained.
  */
 public final class PoolGrowth {
 
@@ -46,7 +46,18 @@ public final class PoolGrowth {
         boolean threads = threads(later) > threads(earlier)
                 || after.of(THREAD_LOCAL_VALUE).objects()
                         > before.of(THREAD_LOCAL_VALUE).objects();
-        return threads && (retains(before, after, messages) || directBytes(later) > directBytes(earlier));
+        return gainsBuffers(before, after, messages)
+                || (threads && (retains(before, after, messages) || directBytes(later) > directBytes(earlier)));
+    }
+
+    /** Whether a few large arrays are new. An array that grows in place is no pool, and it pauses without having a bound. */
+    private static boolean gainsBuffers(LiveTypes before, LiveTypes after, long messages) {
+        return after.sizes().keySet().stream()
+                .filter(LiveTypes::hasVariableSize)
+                .map(type -> Growth.between(before.of(type), after.of(type), messages, LiveTypes.isCommon(type)))
+                .anyMatch(growth -> growth.objects() > 0
+                        && !growth.addsObjects()
+                        && growth.retained(true).bytes() >= NoiseThresholds.SERVICE_BUFFER_BYTES);
     }
 
     private static int threads(RawCounts counts) {

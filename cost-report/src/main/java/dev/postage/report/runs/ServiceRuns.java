@@ -1,6 +1,5 @@
 package dev.postage.report.runs;
 
-import dev.postage.agent.library.handler.HandlerNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +55,7 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
         return !cold.calls().equals(OwnCalls.NONE)
                 && background.get(0).methods().keySet().stream()
                         .filter(method -> own.declares(method) && calls.getOrDefault(method, 0L) == 0)
-                        .filter(method -> !method.name().startsWith("<") && !HandlerNames.isLambda(method.className()))
+                        .filter(method -> !method.name().startsWith("<") && !OwnCode.isForeign(method))
                         .map(method -> background.stream()
                                 .map(round -> round.methods()
                                         .getOrDefault(method, Counts.ZERO)

@@ -53,6 +53,18 @@ final class DeployedServiceIT {
     }
 
     @Test
+    void aPoolOfBuffersIsNoLeakIfItStopsGrowing() throws Exception {
+        String buffers =
+                "var all = System.getProperties(); int i = (Integer) all.merge(0, 1, (a, b) -> (Integer) a + 1);"
+                        + " if (i %% 10 == 0 && i <= %d) all.put(i, new char[20_000]);";
+        service.write(buffers.formatted(120));
+        count(30, "--limit", NO_LEAK).ends(0);
+
+        service.write(buffers.formatted(Integer.MAX_VALUE));
+        assertThat(count(200, "--limit", NO_LEAK, "--no-lines").ends(3).out()).contains("char[]");
+    }
+
+    @Test
     void aLeakOfThreadsStillFails() throws Exception {
         service.write("new Thread(ORDERED::acquireUninterruptibly).start();");
 

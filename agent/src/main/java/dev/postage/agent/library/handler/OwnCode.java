@@ -93,14 +93,16 @@ public final class OwnCode {
     /** Whether the class with this internal name is own code. A lambda's class is if the class around the lambda is. */
     public boolean contains(String className) {
         String written = HandlerNames.withoutLambda(className);
-        if (!classes.contains(written) || written.startsWith("$")) {
-            return false;
-        }
+        return classes.contains(written) && !isForeign(written);
+    }
+
+    /** Whether the class with this internal name was generated or relocated, and so is no own code in any package. */
+    public static boolean isForeign(String className) {
         for (String part : FOREIGN) {
-            if (written.contains(part)) {
-                return false;
+            if (className.contains(part)) {
+                return true;
             }
         }
-        return true;
+        return className.startsWith("$");
     }
 }

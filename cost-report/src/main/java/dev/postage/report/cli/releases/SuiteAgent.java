@@ -23,6 +23,9 @@ public record SuiteAgent(Path jar, Path classCache, boolean longTimeouts) {
             "-XX:Tier4CompileThreshold=1500000",
             "-XX:Tier4BackEdgeThreshold=4000000");
 
+    /** Jazzer would add its probes to all classes, and every test that runs after a fuzz test would pay for them. */
+    private static final String NO_FUZZING_PROBES = "-Djazzer.hooks=false";
+
     /** Up to Java 15, reflection could reach into the JDK. These are the packages that old libraries use that for. */
     private static final List<String> ONCE_OPEN = List.of(
             "java.lang",
@@ -51,7 +54,8 @@ public record SuiteAgent(Path jar, Path classCache, boolean longTimeouts) {
                         + classCache.toString().replace(",", ",,") + (longTimeouts ? ",timeouts=long" : "")));
         exchange.set(
                 "default-options",
-                Stream.concat(Stream.of(STACK_SIZE), JIT_OPTIONS.stream()).toList());
+                Stream.concat(Stream.of(STACK_SIZE, NO_FUZZING_PROBES), JIT_OPTIONS.stream())
+                        .toList());
         exchange.set(
                 "java",
                 List.of(Path.of(System.getProperty("java.home"), "bin", BuildWrapper.WINDOWS ? "java.exe" : "java")));

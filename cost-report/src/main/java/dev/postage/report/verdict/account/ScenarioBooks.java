@@ -11,6 +11,7 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.Culprits;
@@ -31,6 +32,9 @@ import java.util.stream.Stream;
  */
 public final class ScenarioBooks {
     private static final int LARGE_FACTOR = 3;
+
+    /** What a branch that depends on timing may add to a method, for each message. */
+    private static final int FEW_INSTRUCTIONS = 50;
 
     private final Judged judged;
     private final Recorded before;
@@ -90,7 +94,7 @@ public final class ScenarioBooks {
             return Optional.empty();
         }
         long messages = cost.figures().messages();
-        return grown().filter(growth -> before.isOwn(growth.method()))
+        return grown().filter(growth -> before.isOwn(growth.method()) && !OwnCode.isForeign(growth.method()))
                 .filter(growth ->
                         isCertain(growth.before().instructions(), growth.more().instructions(), messages))
                 .findFirst()
@@ -105,7 +109,8 @@ public final class ScenarioBooks {
 
     /** A loop that polls runs more often by chance, but hardly by the same number of instructions for each message. */
     private static boolean isCertain(long earlier, long more, long messages) {
-        return more >= messages && (more % messages == 0 || more > earlier);
+        boolean regular = more > 0 && more % messages == 0 && earlier % messages == 0;
+        return regular || more > earlier + FEW_INSTRUCTIONS * messages;
     }
 
     private boolean isBackground() {
