@@ -121,6 +121,31 @@ final class CompareMavenIT {
     }
 
     @Test
+    void doesNotChargeOtherTestsForANewFuzzTest() throws Exception {
+        String libraries = """
+                <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.9.3</version></dependency>
+                <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.24.0</version></dependency>
+                """;
+        String till =
+                "package tool; class Till { static void add(String item) { java.util.regex.Pattern.compile(%s); } }";
+        shop.write("tool/pom.xml", MODULE.formatted("tool", libraries, ""));
+        shop.write("tool/src/main/java/tool/Till.java", till.formatted("item"));
+        shop.write("tool/src/test/java/tool/TillTest.java", """
+                package tool;
+                class TillTest { @org.junit.jupiter.api.Test void adds() { for (int i = 0; i < 100; i++) Till.add("tea"); } }
+                """);
+        shop.commit();
+        shop.write("tool/src/main/java/tool/Till.java", till.formatted("item.toString()"));
+        shop.write("tool/src/test/java/tool/AFuzzTest.java", """
+                package tool;
+                class AFuzzTest { @com.code_intelligence.jazzer.junit.FuzzTest void adds(byte[] data) { Till.add("tea"); } }
+                """);
+
+        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 pass");
+        shop.compareIn("tool", "--", "-DargLine=-Djazzer.hooks=true").ends(3);
+    }
+
+    @Test
     void movesTestsToAJvmThatCanCountThem() throws Exception {
         plugins(
                 "app",

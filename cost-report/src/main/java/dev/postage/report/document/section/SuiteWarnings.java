@@ -11,6 +11,7 @@ import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.PlatformNotes;
 import dev.postage.report.document.text.UncountedMetrics;
+import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Unchecked;
 import java.util.ArrayList;
@@ -62,7 +63,12 @@ record SuiteWarnings(TestSuite suite, boolean upgrade) {
         Set<String> names =
                 suite.checked().notChecked().stream().map(Checked.Row::name).collect(Collectors.toSet());
         List<String> notes = new ArrayList<>();
-        waivedByReason().forEach((reason, checks) -> {
+        List<String> failing = checked(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
+        waivedByReason().forEach((reason, waived) -> {
+            // a test may fail by another metric
+            List<TestSuite.Check> checks = waived.stream()
+                    .filter(check -> !failing.contains(check.name()))
+                    .toList();
             if (checks.stream().anyMatch(check -> names.contains(check.name())) == unchecked
                     && !Acceptance.explains(Optional.of(reason))) {
                 addList(notes, "test", "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks));
