@@ -55,6 +55,16 @@ final class CompareGradleIT {
                         "Till.add(Till.java:4)", "cannot reach: tool.", "NOT CHECKED: the module core", "exit value 7");
     }
 
+    @Test
+    void ignoresAPomThatOnlyListsDependencies() throws Exception {
+        shop.write("gradle/wrapper/gradle-wrapper.properties", "");
+        shop.write("pom.xml", "<project><modelVersion>4.0.0</modelVersion><dependencies/></project>");
+        shop.commit();
+        shop.till("tool", MANY);
+
+        assertThat(shop.compareIn(".").ends(3).out()).contains("Till.add(Till.java:4)");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"gradle", "\"$OLDEST_GRADLE_HOME/bin/gradle\""})
     void runsOtherTasksAndOldToolchainsOnASupportedJdk(String gradle) throws Exception {

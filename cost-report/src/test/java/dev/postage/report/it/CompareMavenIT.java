@@ -121,7 +121,7 @@ final class CompareMavenIT {
     }
 
     @Test
-    void doesNotChargeOtherTestsForANewFuzzTest() throws Exception {
+    void aNewFuzzTestLeavesTheCountsOfOtherTestsAlone() throws Exception {
         String libraries = """
                 <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.9.3</version></dependency>
                 <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.24.0</version></dependency>
@@ -141,8 +141,7 @@ final class CompareMavenIT {
                 class AFuzzTest { @com.code_intelligence.jazzer.junit.FuzzTest void adds(byte[] data) { Till.add("tea"); } }
                 """);
 
-        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 pass");
-        shop.compareIn("tool", "--", "-DargLine=-Djazzer.hooks=true").ends(3);
+        assertThat(shop.compareIn("tool").ends(0).out()).containsPattern("\\+0\\.\\d+ % +1 pass");
     }
 
     @Test

@@ -133,8 +133,14 @@ public final class Build {
         }
     }
 
+    /** Some Gradle projects keep a POM that only lists their dependencies, for tools that scan them. */
     private boolean isMaven() throws LaunchException {
-        return Files.isRegularFile(folder().resolve("pom.xml"));
+        Path pom = folder().resolve("pom.xml");
+        boolean onlyDependencies = XmlFile.root(pom)
+                .filter(project -> Stream.of("build", "parent", "modules", "properties")
+                        .allMatch(name -> XmlFile.child(project, name).isEmpty()))
+                .isPresent();
+        return Files.isRegularFile(pom) && !(onlyDependencies && Files.isDirectory(folder().resolve("gradle/wrapper")));
     }
 
     /** The user's folder, or the nearest above it that has a build file. The first side decides, because it names the modules. */
