@@ -28,6 +28,7 @@ import org.springframework.jms.listener.adapter.MessagingMessageListenerAdapter;
 
 /** JMS listeners of each kind, on a given connection factory and URL. A message takes 10 units of work, and its task 100. */
 @EnableJms
+@SuppressWarnings("UnnecessaryMethodReference") // a method reference is one of the kinds of listener under test
 class JmsShop {
 
     static final int MESSAGES = 6;
