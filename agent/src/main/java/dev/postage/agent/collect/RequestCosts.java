@@ -173,8 +173,9 @@ public final class RequestCosts {
 
     private void charge(PostageThread state, PostageSlice slice, TrackedRequest request, boolean thrown) {
         boolean inTest = outermost(slice).around != null;
-        // the marks of deliveries compare real threads
-        boolean staysOnThread = inTest || (!rowsAsThreads && (slice.point != null || PostageDeliveries.marked));
+        // the marks of deliveries compare real threads, and a program with a guessed handler may be no service at all
+        boolean staysOnThread =
+                inTest || (!rowsAsThreads && (slice.point != null || request.guessed || PostageDeliveries.marked));
         boolean withCounters = !staysOnThread && (rowsAsThreads || slice.tree != null);
         InvocationCost cost;
         if (slice.tree != null) {
