@@ -506,6 +506,11 @@
                   <outputDirectory>${project.build.directory}/supported-libraries</outputDirectory>
                   <artifactItems>
                     <artifactItem>
+                      <groupId>org.openjdk.jmh</groupId>
+                      <artifactId>jmh-core</artifactId>
+                      <version>1.37</version>
+                    </artifactItem>
+                    <artifactItem>
                       <groupId>org.springframework.amqp</groupId>
                       <artifactId>spring-rabbit</artifactId>
                       <version>4.2.0</version>

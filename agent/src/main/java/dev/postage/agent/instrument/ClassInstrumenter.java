@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Jmh;
 import dev.postage.agent.sites.ClassSites;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,7 @@ public final class ClassInstrumenter {
                 InstrumentedClass.Gap.class,
                 CoroutineCalls.class,
                 MutingMethodVisitor.class,
+                BenchmarkStubVisitor.class,
                 TypePath.class,
                 TypeReference.class,
                 ConstantDynamic.class,
@@ -265,6 +267,15 @@ public final class ClassInstrumenter {
             }
             if (JdkHooks.followsAgent(scan.context().className(), name, descriptor)) {
                 return new MutingMethodVisitor(next, CounterCalls.FOR_AGENT);
+            }
+            if (scan.deliveries().countsBenchmark()) {
+                if (Jmh.isStub(scan.context().className(), name)) {
+                    return new BenchmarkStubVisitor(
+                            next, name, scan.deliveries().deliversBatches());
+                }
+                if (Jmh.isBlackhole(scan.context().className(), name)) {
+                    return new MutingMethodVisitor(next, CounterCalls.COUNTERS);
+                }
             }
             Intrinsics.Body body = scan.context().body(name, facts);
             if (body == Intrinsics.Body.COUNTED) {

@@ -41,6 +41,10 @@ final class ClassScanner extends ClassVisitor {
         return context;
     }
 
+    DeliveryPoints deliveries() {
+        return deliveries;
+    }
+
     /** The emitters of the probes that instrument the class. */
     MetricEmitter[] probes() {
         return probes;

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.Jmh;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.library.request.Hooks;
@@ -120,6 +121,20 @@ public final class DeliveryPoints {
         boolean listeners = hooks.isEmpty() ? points.isEmpty() : !hooks().includesListeners();
         return (listeners && !isBridge(access) && Libraries.isListener(facts.annotations))
                 || matches(points, context, access, name, descriptor, facts);
+    }
+
+    /** Whether the calls of a JMH benchmark are counted. */
+    boolean countsBenchmark() {
+        return has(inside, Jmh.CALL);
+    }
+
+    /** Whether each of that benchmark's batches is a delivery. */
+    boolean deliversBatches() {
+        return has(points, Jmh.BATCH);
+    }
+
+    private static boolean has(List<DeliveryPoint> named, String annotation) {
+        return named.size() == 1 && named.get(0).internalName().equals(annotation);
     }
 
     boolean findsTests() {

@@ -30,6 +30,7 @@ public final class Libraries {
             new Guava(),
             new Hibernate(),
             new Jackson(),
+            new Jmh(),
             new Jqwik(),
             new JUnit(),
             new JUnitPioneer(),
