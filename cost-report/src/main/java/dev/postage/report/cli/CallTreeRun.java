@@ -13,8 +13,10 @@ import dev.postage.report.cli.session.SizedTrees;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.BenchmarkRuns;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.TreeShape;
 import java.io.IOException;
@@ -51,7 +53,7 @@ record CallTreeRun(Session session, GraphSubject subject, TreeShape shape, boole
         if (shape.wholeRun() && subject.plan().isService()) {
             throw new UsageException("a service only has call paths for its requests: leave out --whole-run");
         }
-        long count = checked(messages.orElse(subject.defaultMessages()));
+        Optional<Long> count = messages.map(this::checked);
         Optional<StoredTree> saved = baseline.isPresent() ? Optional.of(read(baseline.get())) : Optional.empty();
         if (saved.isPresent()) {
             graph.requireMetric(saved.get(), "baseline '" + baseline.orElseThrow() + "'");
@@ -66,7 +68,7 @@ record CallTreeRun(Session session, GraphSubject subject, TreeShape shape, boole
                 || saved.isPresent()
                 || saveAs.isPresent()
                 || graph.output().format().isEmpty();
-        RecordedTree tree = measure(count, graph.metric(), whole, progress);
+        RecordedTree tree = measure(count, saved, graph.metric(), whole, progress);
         graph.requireCounted(tree);
         Optional<FlameOutput.Named> earlier = saved.isPresent()
                 ? Optional.of(graph.asBaseline(baseline.orElseThrow(), saved.get(), tree))
@@ -90,14 +92,21 @@ record CallTreeRun(Session session, GraphSubject subject, TreeShape shape, boole
         return shape.wholeRun() && messages == 1 ? 1 : Requests.checked(messages);
     }
 
-    private RecordedTree measure(long messages, MetricId metric, boolean whole, ConsoleProgress progress)
+    private RecordedTree measure(
+            Optional<Long> given, Optional<StoredTree> saved, MetricId metric, boolean whole, ConsoleProgress progress)
             throws LaunchException, InterruptedException {
         Engine engine = subject.engine(session);
         ScenarioPlan plan = session.timed(subject.plan()).withMetrics(MetricId.requested(List.of(metric)));
-        SizedTrees.Meter meter = each -> sideBySide
-                ? engine.treeSideBySide(each, messages, shape, progress)
-                : engine.tree(each, messages, shape, progress);
         try (progress) {
+            ScenarioPlan asSaved = saved.map(tree ->
+                            BenchmarkCase.following(plan, tree.recorded().messages()))
+                    .orElse(plan);
+            long messages = given.isPresent()
+                    ? given.get()
+                    : BenchmarkRuns.length(engine, asSaved, checked(subject.defaultMessages()), progress);
+            SizedTrees.Meter meter = each -> sideBySide
+                    ? engine.treeSideBySide(each, messages, shape, progress)
+                    : engine.tree(each, messages, shape, progress);
             if (whole || !plan.sizes().areSeveral()) {
                 SizedTrees.notes(plan, false).forEach(progress::note);
                 return meter.tree(plan);

@@ -1,11 +1,14 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.session.Benchmarks;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.GraphSubject;
 import dev.postage.report.cli.session.ScenarioSelection;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.launch.BenchmarkCase;
+import dev.postage.report.launch.ScenarioPlan;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -83,7 +86,10 @@ final class ConfigOptions {
     GraphSubject subject(PositionalArguments arguments, ProgramOptions program, Console console)
             throws ConfigurationException {
         if (arguments.program().isPresent()) {
-            return GraphSubject.ofProgram(program.plan(arguments.program().get(), console), program.middle());
+            ScenarioPlan plan =
+                    Benchmarks.single(program.plan(arguments.program().get(), console), console);
+            return GraphSubject.ofProgram(
+                    program.givenMiddle().isPresent() ? BenchmarkCase.asRequested(plan) : plan, program.middle());
         }
         program.requireNone();
         Configuration configuration = configuration(console, program.example());

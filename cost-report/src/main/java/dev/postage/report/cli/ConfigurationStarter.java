@@ -1,18 +1,24 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.session.Benchmarks;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.ScenarioSelection;
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.cost.Expectation;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.Verdict;
@@ -21,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Measures a program, prints the result, and writes a configuration whose limits the program meets. */
 final class ConfigurationStarter {
@@ -51,8 +58,10 @@ final class ConfigurationStarter {
         Path file = target(plan, force);
         RunSeries series = new RunSeries(List.of(1L, messages, 2 * messages), false, 1);
         long begin = System.nanoTime();
-        Report report = session.report(session.engine(), Request.unjudged(session.timed(plan), series));
-        Duration each = Duration.ofNanos((System.nanoTime() - begin) / 4);
+        Report report = measure(plan, series);
+        Duration each = Duration.ofNanos((System.nanoTime() - begin)
+                / 4
+                / (plan.isService() ? 1 : report.results().size()));
         new DocumentWriter(console, false).print(ReportDocument.of(report), false);
         if (!report.results().stream()
                 .allMatch(result -> result instanceof Judged judged && judged.verdict() instanceof Verdict.Pass)) {
@@ -75,6 +84,17 @@ final class ConfigurationStarter {
                             + ", or write the harmless ones into the file.");
         }
         return ExitCode.WITHIN_LIMITS.code();
+    }
+
+    private Report measure(ScenarioPlan plan, RunSeries series) throws LaunchException, InterruptedException {
+        if (!BenchmarkSuite.isStartedBy(plan.program())) {
+            return session.report(session.engine(), Request.unjudged(session.timed(plan), series));
+        }
+        ScenarioSelection cases =
+                Benchmarks.selection(Benchmarks.cases(session.timed(plan), console), Expectation.OPEN);
+        return session.report(
+                session.engine(cases.configuration().timeLimit(), Optional.empty(), Optional.empty()),
+                cases.request(ConfiguredScenario::planned, series, Optional.empty(), Judge.withoutBaseline(), false));
     }
 
     private Path target(ScenarioPlan plan, boolean force) throws IOException {

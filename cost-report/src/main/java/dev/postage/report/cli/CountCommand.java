@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cli.session.Benchmarks;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cli.session.WrittenReport;
@@ -8,9 +9,11 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,13 +23,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "count",
         description =
-                "Measures the cost per message of any Java program that takes the number of messages as an argument.",
+                "Measures the cost per message of any Java program that takes the number of messages as an argument,"
+                        + " or the cost per operation of JMH benchmarks.",
         customSynopsis = "postage count [OPTIONS] -- PROGRAM",
         footer = {
             "  postage count -- -cp target/classes com.example.Import {n}",
             "  postage count --delivery 'com.example.Import#row' -- -jar app.jar --rows={n}",
             "  postage count --limit '*:objects<=12' -- -cp app.jar com.example.Import {n}",
             "  postage count --sizes 10,20,40,80 -- -jar app.jar --rows={n} --width={size}",
+            "  postage count -- -jar benchmarks.jar Decode -p size=100",
             "  postage count --load './load.sh {port} {n}' -- -jar app.jar --port={port}"
         })
 final class CountCommand extends LaunchingCommand {
@@ -80,6 +85,16 @@ final class CountCommand extends LaunchingCommand {
                     + " cannot be combined with --varies, because numbers that vary are not exact");
         }
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
+        if (BenchmarkSuite.isStartedBy(plan.program())) {
+            List<ScenarioPlan> cases = Benchmarks.cases(plan, console);
+            return reporting
+                    .gate(jvmOptions.session(console, cleanup), baselines, cases)
+                    .measure(
+                            Benchmarks.selection(cases, expectation()),
+                            program.givenMiddle(),
+                            Optional.empty(),
+                            Optional.empty());
+        }
         return reporting
                 .gate(jvmOptions.session(console, cleanup), baselines, List.of(plan))
                 .measure(plan, expectation(), program.messages());

@@ -1,10 +1,12 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +61,10 @@ final class InitCommand extends LaunchingCommand {
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
         ScenarioPlan plan = program.plan(words, console).withMetrics(MetricId.requested(metrics));
+        if (BenchmarkSuite.isStartedBy(plan.program()) && program.givenMiddle().isPresent()) {
+            throw new UsageException(
+                    "--at cannot be saved for benchmarks, because each gets its own number of operations. Leave it out");
+        }
         return new ConfigurationStarter(jvmOptions.session(console, cleanup)).write(plan, program.middle(), force);
     }
 }

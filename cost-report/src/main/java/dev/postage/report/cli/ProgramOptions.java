@@ -14,6 +14,7 @@ import dev.postage.report.launch.Sizes;
 import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.IndirectOptions;
 import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.runs.ThreadFilter;
 import java.lang.reflect.Field;
@@ -159,6 +160,9 @@ final class ProgramOptions {
                     words.get(0) + " is a start script, which only works for a service. Add --load with a"
                             + " shell command that sends {n} requests, or " + StartScript.INSTEAD);
         }
+        if (load.isEmpty() && BenchmarkSuite.isStartedBy(program)) {
+            return benchmarks(name, program);
+        }
         if (load.isEmpty() && !program.mentions(ScenarioPlan.DELIVERIES)) {
             throw new UsageException(
                     program.mentions(Load.PORT)
@@ -174,6 +178,16 @@ final class ProgramOptions {
                     + " com.example.Import#row --follow");
         }
         return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
+    }
+
+    /** The plan stands for the benchmarks that JMH's arguments select; see {@link Benchmarks}. */
+    private ScenarioPlan benchmarks(String name, Program jmh) {
+        if (!deliveryPoints.isEmpty() || !inside.isEmpty()) {
+            throw new UsageException(
+                    "--delivery and --inside do not apply to JMH: select benchmarks with a regular expression after its main class or jar");
+        }
+        checkAscending();
+        return new ScenarioPlan(name, jmh, List.of(), List.of(), excluded, chosenThreads(), Clock.WORK, follow);
     }
 
     /** Only the commands that can measure a service have its options. */
@@ -206,6 +220,11 @@ final class ProgramOptions {
                             + " does not work here: the last number must be twice the one before, as in 1,1000,2000");
         }
         return smaller;
+    }
+
+    /** The same, if the user has chosen it. */
+    Optional<Long> givenMiddle() {
+        return isGiven("--at") ? Optional.of(middle()) : Optional.empty();
     }
 
     /** Rejects these options for a command that has no program. */

@@ -8,6 +8,7 @@ import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.verdict.SuggestedLimits;
 import java.io.File;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The text of a program's first {@code postage.yaml}, laid out and commented as a person would write it.
@@ -42,17 +44,42 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         if (words.jar().isEmpty() && script().isEmpty()) {
             lines.addAll(classPath(words));
         }
-        lines.add("messages: " + messages
-                + (plan.isService()
-                        ? "  # the {n} of the load"
-                        : "  # each scenario runs with 1, " + messages + " and " + 2 * messages));
+        if (!isJmh()) {
+            lines.add("messages: " + messages
+                    + (plan.isService()
+                            ? "  # the {n} of the load"
+                            : "  # each scenario runs with 1, " + messages + " and " + 2 * messages));
+        }
         if (slow) {
             lines.add("timeLimit: " + TIME_LIMIT + "  # per run");
         }
         lines.add("");
         lines.add("scenarios:");
-        lines.add(
-                "  - name: " + YamlScalars.text(script().map(StartScript::name).orElseGet(() -> name(words))));
+        lines.addAll(isJmh() ? benchmarks(words) : scenario(words));
+        return String.join("\n", lines) + "\n";
+    }
+
+    private boolean isJmh() {
+        return !plan.isService() && BenchmarkSuite.isStartedBy(plan.program());
+    }
+
+    private List<String> benchmarks(JavaArguments words) {
+        List<String> keys = new ArrayList<>(program(words));
+        keys.addAll(counted());
+        keys.add("cases:  # limits per operation, measured with Java "
+                + costs.get(0).runs().fingerprint().javaVersion());
+        for (Cost cost : costs) {
+            keys.add("  " + YamlScalars.text(cost.scenario().name().replace('*', '?')) + ":");
+            limits(cost).forEach(limit -> keys.add("    - " + limit));
+        }
+        return IntStream.range(0, keys.size())
+                .mapToObj(index -> (index == 0 ? "  - " : "    ") + keys.get(index))
+                .toList();
+    }
+
+    private List<String> scenario(JavaArguments words) {
+        List<String> lines = new ArrayList<>(List.of(
+                "  - name: " + YamlScalars.text(script().map(StartScript::name).orElseGet(() -> name(words)))));
         program(words).forEach(line -> lines.add("    " + line));
         counted().forEach(line -> lines.add("    " + line));
         Cost cost = costs.get(costs.size() - 1);
@@ -61,7 +88,7 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
                 + cost.runs().fingerprint().entries().getOrDefault("java.runtime.version", "of another version"));
         limits(cost).forEach(limit -> lines.add("      - " + limit));
         endpoints().forEach(line -> lines.add("    " + line));
-        return String.join("\n", lines) + "\n";
+        return lines;
     }
 
     /** The variables that the file refers to in place of possible secrets. */
@@ -141,7 +168,7 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
         add(lines, "jvm", settings.options());
         if (!words.arguments().isEmpty()) {
             lines.add("arguments: " + YamlScalars.list(settings.arguments())
-                    + (plan.isService() ? "" : "  # {n} is the number of messages"));
+                    + (plan.isService() || isJmh() ? "" : "  # {n} is the number of messages"));
         }
         add(lines, "env", settings.environment());
         plan.program().inputs().standardInput().ifPresent(file -> lines.add("stdin: " + YamlScalars.text(file)));
@@ -155,7 +182,7 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
 
     private List<String> counted() {
         List<String> lines = new ArrayList<>();
-        if (plan.isService()) {
+        if (plan.isService() || isJmh()) {
             add(lines, "delivery", plan.deliveryPoints());
         } else if (plan.deliveryPoints().isEmpty()) {
             lines.add(

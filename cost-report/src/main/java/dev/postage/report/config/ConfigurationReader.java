@@ -66,7 +66,9 @@ final class ConfigurationReader {
                 brokers(top, programs),
                 top.optional("feeder", node -> programs.service(YamlMapping.section(node))),
                 top.optional("throughput", node -> throughput(YamlMapping.section(node), programs)),
-                top.required("scenarios", node -> scenarios(node, new ScenarioReader(programs, schema))),
+                top.required(
+                        "scenarios",
+                        node -> scenarios(node, new ScenarioReader(programs, schema), new BenchmarkReader(programs))),
                 schema == SchemaVersion.OPEN && !top.entries().containsKey("jobs"));
     }
 
@@ -118,20 +120,23 @@ final class ConfigurationReader {
                 .orElseGet(LinkedHashMap::new);
     }
 
-    private static List<ConfiguredScenario> scenarios(YamlNode node, ScenarioReader reader)
+    private static List<ConfiguredScenario> scenarios(YamlNode node, ScenarioReader reader, BenchmarkReader benchmarks)
             throws ConfigurationException {
         Map<String, Position> names = new HashMap<>();
         List<ConfiguredScenario> scenarios = new ArrayList<>();
         for (YamlMapping section : YamlMapping.list(node, YamlMapping::section)) {
-            ConfiguredScenario scenario = reader.scenario(section);
-            Position earlier = names.putIfAbsent(scenario.name(), section.position());
-            if (earlier != null) {
-                throw new ConfigurationException(
-                        section.position(),
-                        "a scenario named '" + scenario.name() + "' is already defined on line " + earlier.line()
-                                + ". Rename one of them");
+            for (ConfiguredScenario scenario : benchmarks.startsJmh(section)
+                    ? benchmarks.scenarios(section, reader)
+                    : List.of(reader.scenario(section))) {
+                Position earlier = names.putIfAbsent(scenario.name(), section.position());
+                if (earlier != null) {
+                    throw new ConfigurationException(
+                            section.position(),
+                            "a scenario named '" + scenario.name() + "' is already defined on line " + earlier.line()
+                                    + ". Rename one of them");
+                }
+                scenarios.add(scenario);
             }
-            scenarios.add(scenario);
         }
         if (scenarios.isEmpty()) {
             throw YamlMapping.unexpected(node, "at least one scenario");

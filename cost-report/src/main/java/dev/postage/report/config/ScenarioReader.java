@@ -53,7 +53,11 @@ final class ScenarioReader {
             return new ServiceReader(programs).scenario(section);
         }
         section.allow(KEYS);
-        String name = section.required("name", YamlMapping::text);
+        return scenario(section, section.required("name", YamlMapping::text));
+    }
+
+    /** Reads a section whose keys have been checked. */
+    ConfiguredScenario scenario(YamlMapping section, String name) throws ConfigurationException {
         Expectation expectation = section.optional("expect", node -> ValueParsers.constant(node, EXPECTATIONS))
                 .orElse(schema.expectation());
         Optional<Clock> clock = section.optional("clock", node -> ValueParsers.constant(node, Clock.values()));

@@ -1,6 +1,7 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.RunSet;
 import java.util.List;
 
@@ -30,7 +31,7 @@ public record Figures(long messages, Counts steady, Counts cold, Counts run, Lis
     /** The totals of a set of runs. The steady cost comes from the delivery windows if the runs have them. */
     public static Figures of(RunSet runs) {
         return new Figures(
-                runs.messages(),
+                Operations.in(runs),
                 runs.steady().total(),
                 runs.cold().whole().total(),
                 runs.upper().whole().total(),

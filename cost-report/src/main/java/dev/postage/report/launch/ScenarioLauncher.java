@@ -40,6 +40,10 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
      */
     public <R> R withProgram(ScenarioPlan plan, long deliveries, Action<Program, R> action)
             throws LaunchException, InterruptedException {
+        Optional<String> obstacle = BenchmarkCase.obstacle(plan);
+        if (obstacle.isPresent()) {
+            throw new LaunchException(obstacle.get());
+        }
         Program program = plan.programFor(deliveries);
         if (!plan.needsBroker()) {
             return action.apply(program);

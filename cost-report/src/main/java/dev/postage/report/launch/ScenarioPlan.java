@@ -57,6 +57,9 @@ public record ScenarioPlan(
     /** Runs a test with {@code @MessageCost}. Its last argument is a file with the system properties of the test JVM. */
     static final String TEST_MAIN_CLASS = "dev.postage.junit.MeasuredTest";
 
+    /** Runs a JMH benchmark. It is in the agent's jar, which the JVM adds to the class path. */
+    static final String BENCHMARK_MAIN_CLASS = "dev.postage.jmh.BenchmarkMain";
+
     public ScenarioPlan {
         deliveryPoints = List.copyOf(deliveryPoints);
         inside = List.copyOf(inside);
@@ -326,7 +329,11 @@ public record ScenarioPlan(
     public String ownPackages(OwnPackages finder) {
         return finder.of(
                 program.classPath(),
-                isTest() ? Optional.of(name) : Optional.empty(),
+                isTest()
+                        ? Optional.of(name)
+                        : program.words().contains(BENCHMARK_MAIN_CLASS)
+                                ? inside.stream().findFirst()
+                                : Optional.empty(),
                 Stream.concat(deliveryPoints.stream(), inside.stream()).toList());
     }
 }

@@ -5,6 +5,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Leaks;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.MethodNameHint;
@@ -268,6 +269,13 @@ public final class Engine implements AutoCloseable {
         }
     }
 
+    /** Runs a scenario once, only to see what it costs. */
+    Run trial(ScenarioPlan plan, long deliveries, Listener listener) throws LaunchException, InterruptedException {
+        try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
+            return new NotifyingRunner(runners.counting(List.of(plan), call.value()), plan, listener).trial(deliveries);
+        }
+    }
+
     /** Programs that were ended by {@link #close} would look like failures. */
     private void requireOpen() throws LaunchException {
         if (closed) {
@@ -344,7 +352,11 @@ public final class Engine implements AutoCloseable {
     private static void begin(List<ScenarioPlan> plans, int runs, Listener listener) {
         for (ScenarioPlan plan : plans) {
             ClassPath classPath = plan.program().classPath();
-            new MethodNameHint(classPath).warnings(plan.name(), plan.inside()).forEach(listener::warning);
+            if (!BenchmarkCase.isOne(plan)) {
+                new MethodNameHint(classPath)
+                        .warnings(plan.name(), plan.inside())
+                        .forEach(listener::warning);
+            }
             Sizes.warningFor(plan).ifPresent(listener::warning);
         }
         listener.begins(runs);

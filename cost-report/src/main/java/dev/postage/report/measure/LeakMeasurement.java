@@ -19,6 +19,7 @@ import dev.postage.report.measure.heap.LeakFinder;
 import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.ServiceSnapshot;
 import dev.postage.report.verdict.Judged;
@@ -44,7 +45,8 @@ record LeakMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan, L
     Leaks of(Judged judged) throws LaunchException, InterruptedException {
         Cost cost = judged.cost();
         long smaller = cost.runs().lower().n();
-        long messages = cost.figures().messages();
+        long messages =
+                cost.figures().messages() / Operations.perDelivery(cost.runs().fingerprint());
         List<Path> dumps = plan.isService() ? dumpService(smaller, messages) : dumpProgram(smaller, messages);
         ANALYSIS.acquire();
         try {

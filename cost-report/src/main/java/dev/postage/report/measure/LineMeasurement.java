@@ -10,6 +10,7 @@ import dev.postage.report.cost.size.SizeSample;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.TimeEstimate;
@@ -89,9 +90,10 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
 
     /** @param messages those of the cost, or those of a size that needed only a short run */
     private CallTree tree(Cost cost, long messages, List<String> classes) throws LaunchException, InterruptedException {
+        long deliveries = messages / Operations.perDelivery(cost.runs().fingerprint());
         long larger =
-                messages == cost.figures().messages() ? cost.runs().upper().n() : 2 * messages;
-        return runs.runner().withOneDate(runs.plan(), () -> difference(larger - messages, larger, classes));
+                messages == cost.figures().messages() ? cost.runs().upper().n() : 2 * deliveries;
+        return runs.runner().withOneDate(runs.plan(), () -> difference(larger - deliveries, larger, classes));
     }
 
     private CallTree difference(long smaller, long larger, List<String> classes)

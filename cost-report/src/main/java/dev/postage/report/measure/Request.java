@@ -96,7 +96,8 @@ public record Request(
                 .mapToInt(each -> each.plan().isService()
                         ? series.measurements() + (series.lines() == LineRun.ALWAYS ? 1 : 0)
                         : Strategies.of(series, each).withoutRetries().expectedRuns()
-                                + SizeMeasurement.expectedRuns(each.plan()))
+                                + SizeMeasurement.expectedRuns(each.plan())
+                                + BenchmarkRuns.trials(each.plan()))
                 .sum();
     }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -86,6 +87,9 @@ final class RunnerFactory {
      * @param longer added to the time limit of a run
      */
     PlainRunner uncounted(ScenarioPlan plan, Duration longer) throws LaunchException, InterruptedException {
+        if (BenchmarkCase.isOne(plan)) {
+            throw new LaunchException("Postage only counts benchmarks. To time or profile one, run it with JMH itself");
+        }
         Optional<Messaging> broker = plan.needsBroker() ? messaging() : Optional.empty();
         return new ScenarioLauncher(broker, setting.timeLimit().plus(longer), cleanup)
                 .uncounted(PlainJvm.like(setting.jvm(), TempFolder.make(cleanup)));

@@ -39,7 +39,7 @@ record ScenarioMeasurement(
     ScenarioResult result() throws InterruptedException {
         String name = planned.scenario().name();
         try {
-            Strategies strategies = Strategies.of(request.series(), planned);
+            Strategies strategies = strategies();
             List<Run> made = new ArrayList<>();
             // whether a retry can help depends on the verdict, which needs all sizes
             SizeCosts sizes = planned.plan().sizes().areSeveral()
@@ -57,9 +57,14 @@ record ScenarioMeasurement(
 
     /** Makes no retries and reports no failure. Empty unless all JVMs agree. */
     Optional<Judged> resultIfExact() throws InterruptedException {
-        Strategies strategies = Strategies.of(request.series(), planned);
         try {
+            Strategies strategies = strategies();
             List<RunSet> measurements = execute(strategies.withoutRetries(), new ArrayList<>());
+            if (strategies.series().oneJvm()) {
+                // interference would neither hit all segments of a run alike, nor repeat a baseline
+                return Optional.of(judgedWithRetainedMemory(measurements, sizes(measurements)))
+                        .filter(judged -> judged.cost().repeatable() || judged.repeatsBaseline());
+            }
             return strategies.checksItself() && !OutlierFilter.agreed(measurements.get(0))
                     ? Optional.empty()
                     : Optional.of(judgedWithRetainedMemory(measurements, sizes(measurements)))
@@ -67,6 +72,11 @@ record ScenarioMeasurement(
         } catch (LaunchException | RunException e) {
             return Optional.empty();
         }
+    }
+
+    private Strategies strategies() throws LaunchException, InterruptedException {
+        return Strategies.of(
+                BenchmarkRuns.chosen(request.series(), new NotifyingRunner(runner, planned.plan(), listener)), planned);
     }
 
     private SizeCosts sizes(List<RunSet> atLargest) throws LaunchException, InterruptedException {

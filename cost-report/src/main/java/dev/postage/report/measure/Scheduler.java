@@ -2,6 +2,7 @@ package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.verdict.Judged;
@@ -64,7 +65,9 @@ final class Scheduler {
     /** Numbers that vary anyway show no disturbance, and a program that names its own queues may take another's messages. */
     private static boolean mayShare(PlannedScenario planned) {
         ScenarioPlan plan = planned.plan();
-        return planned.scenario().expectation() != Expectation.VARIES && (plan.needsQueue() || !plan.needsBroker());
+        return planned.scenario().expectation() != Expectation.VARIES
+                && (plan.needsQueue() || !plan.needsBroker())
+                && BenchmarkCase.obstacle(plan).isEmpty();
     }
 
     /** Processes the scenario at an index. */

@@ -12,7 +12,9 @@ record Strategies(RunSeries series, Expectation expectation, boolean hasDelivery
 
     static Strategies of(RunSeries series, PlannedScenario planned) {
         return new Strategies(
-                series, planned.scenario().expectation(), planned.plan().hasDeliveryPoint());
+                BenchmarkRuns.following(series, planned),
+                planned.scenario().expectation(),
+                planned.plan().hasDeliveryPoint());
     }
 
     /** The runs that are made in any case. */

@@ -5,6 +5,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ record TreeRecorder(String scenario, TreeShape shape, Listener listener) {
         noteWhatTheTreeCannotShow(run);
         return new RecordedTree(
                 scenario,
-                messages,
+                messages * Operations.perDelivery(run.fingerprint()),
                 run.fingerprint().unit().label(),
                 "JDK " + run.fingerprint().javaVersion(),
                 shown,

@@ -2,6 +2,7 @@ package dev.postage.report.cli.session;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Load;
 import dev.postage.report.launch.ScenarioPlan;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Repeats the conditions that a baseline was measured under, so that the numbers stay comparable: its choice of threads
- * and its clock, and the rows of a service.
+ * and its clock, the rows of a service, and the number of operations of a benchmark.
  *
  * @param baseline empty if nothing is compared
  * @param renews whether the baseline is about to be replaced, so that a service can get today's rows
@@ -39,7 +40,13 @@ record BaselineConditions(Optional<BaselineFile> baseline, boolean renews) {
                 .timed(clock);
         return plan.isService() && recorded.isPresent() && !renews
                 ? withRows(adapted, RowRules.of(recorded.get(), savedRows(plan.name())))
-                : adapted;
+                : withLength(adapted);
+    }
+
+    private ScenarioPlan withLength(ScenarioPlan plan) {
+        return baseline.flatMap(file -> file.scenario(plan.name()).entry())
+                .map(entry -> BenchmarkCase.following(plan, entry.figures().messages()))
+                .orElse(plan);
     }
 
     private Set<String> savedRows(String service) {

@@ -7,6 +7,7 @@ import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -99,11 +100,24 @@ public record Gate(
             throws LaunchException, IOException, InterruptedException {
         Configuration configuration = selection.configuration();
         RunSeries series = series(Requests.deliveries(messages.orElse(configuration.messages())));
-        Request request =
-                selection.request(each -> adapted(each.planned(), each.clock()), series, jobs, judge(), ratchet);
+        Request request = selection.request(
+                each -> adapted(messages.isPresent() ? asRequested(each.planned()) : each.planned(), each.clock()),
+                series,
+                jobs,
+                judge(),
+                ratchet);
         Optional<Broker> needed = selection.brokerIfNeeded(broker);
         writer.requireWritable();
         return measure(request, MessageCount.exactly(series.deliveries()), configuration.timeLimit(), needed);
+    }
+
+    /** The user's N also applies to a benchmark, which would otherwise get its own. */
+    private static PlannedScenario asRequested(PlannedScenario planned) {
+        return new PlannedScenario(
+                planned.scenario(),
+                BenchmarkCase.asRequested(planned.plan()),
+                planned.limits(),
+                planned.endpointLimits());
     }
 
     private WrittenReport measure(Request request, MessageCount messages, Duration timeLimit, Optional<Broker> broker)

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.JvmCommands;
@@ -8,6 +9,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Glob;
+import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Redaction;
 import dev.postage.report.runs.Run;
@@ -88,6 +90,8 @@ final class RunConditions {
                     Fingerprint.INSIDE,
                     patterns(plan.inside().stream()) + (plan.follows() ? " and the tasks they hand over" : ""));
         }
+        BenchmarkCase.of(plan)
+                .ifPresent(benchmark -> entries.put(Operations.PER_DELIVERY, Long.toString(benchmark.operations())));
         if (plan.clock() == Clock.WORK) {
             entries.put(
                     Fingerprint.CLOCK,

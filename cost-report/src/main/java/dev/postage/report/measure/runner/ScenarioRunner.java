@@ -1,5 +1,6 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.FailureReason;
 import dev.postage.report.launch.InputHint;
@@ -169,7 +170,7 @@ public final class ScenarioRunner {
         }
         files.deleteInstrumented();
         ProgramClassCache cache = new ProgramClassCache(
-                shared.jvm(), plan.isTest() ? SharedJvmPlan.hosting(plan) : plan, files.instrumented());
+                shared.jvm(), plan.isTest() ? SharedJvmPlan.hosting(plan) : forAgent(plan), files.instrumented());
         if (restored.filter(plan::equals).isEmpty()) {
             if (startsAhead && !plan.needsBroker()) {
                 shared.readClassPathAhead(plan);
@@ -244,9 +245,13 @@ public final class ScenarioRunner {
         PatchedJdk jdk = shared.jdk(order.plan().clock());
         List<String> options =
                 Stream.concat(order.options().stream(), further.stream()).toList();
-        String agent = new AgentArguments(jvm.agent(), order.plan(), own, jdk)
+        String agent = new AgentArguments(jvm.agent(), forAgent(order.plan()), own, jdk)
                 .flag(order.deliveries(), order.realDate(), options);
         return JvmCommands.measured(jvm, order.plan(), order.program(), jdk.options(order.program()), agent);
+    }
+
+    private static ScenarioPlan forAgent(ScenarioPlan plan) {
+        return BenchmarkCase.of(plan).map(BenchmarkCase::forAgent).orElse(plan);
     }
 
     /** Empty if the program had the fixed date and turned out to need the real one. */

@@ -11,6 +11,7 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.ServiceRow;
@@ -189,7 +190,8 @@ public final class ScenarioBooks {
         return new Amount(Math.max(expected, before.figures().amount(measure).difference()), 1);
     }
 
-    private static long total(Amount perMessage, long messages) {
+    private long total(Amount perMessage, long deliveries) {
+        long messages = deliveries * Operations.perDelivery(cost.runs().fingerprint());
         return Math.round((double) perMessage.difference() * messages / perMessage.messages());
     }
 }

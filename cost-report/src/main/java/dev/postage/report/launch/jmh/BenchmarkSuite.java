@@ -1,0 +1,213 @@
+package dev.postage.report.launch.jmh;
+
+import dev.postage.report.launch.BenchmarkCase;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.Sizes;
+import dev.postage.report.launch.classpath.ClassPath;
+import dev.postage.report.launch.classpath.IndirectOptions;
+import dev.postage.report.launch.classpath.JavaArguments;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The benchmarks that a JMH command line selects, as scenarios: one {@link BenchmarkCase} for each set of parameters. */
+public final class BenchmarkSuite {
+    /** The main class by which JMH's command line is recognised. */
+    public static final String JMH_MAIN = "org.openjdk.jmh.Main";
+
+    /** More cases would take hours, and are most likely the product of many parameters. */
+    private static final int MAX_CASES = 1_000;
+
+    /** Parameters can be whole documents. */
+    private static final int MAX_VALUE_LENGTH = 40;
+
+    private static final int MAX_LISTED = 5;
+
+    private final ScenarioPlan command;
+    private final List<Benchmark> benchmarks;
+
+    private BenchmarkSuite(ScenarioPlan command, List<Benchmark> benchmarks) {
+        this.command = command;
+        this.benchmarks = benchmarks;
+    }
+
+    /** Whether a program is JMH. With <code>{n}</code>, the user drives JMH like any other program. */
+    public static boolean isStartedBy(Program program) {
+        return !program.mentions(ScenarioPlan.DELIVERIES)
+                && program.classPath().mainClass().equals(Optional.of(JMH_MAIN));
+    }
+
+    /**
+     * Finds the benchmarks.
+     *
+     * @param command starts JMH; the cases get its JVM options, its inputs and its rules for counting
+     * @throws IllegalArgumentException if there are none, or they cannot be read; the message is for the user
+     */
+    public static BenchmarkSuite of(ScenarioPlan command) {
+        ClassPath classPath = command.program().classPath();
+        List<String> arguments = classPath.java().arguments();
+        List<Benchmark> found = JmhCatalog.read(classPath.locations(), arguments);
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("no benchmark matches '" + String.join(" ", arguments)
+                    + "'. To list the benchmarks, run JMH with -l");
+        }
+        if (!command.sizes().isEmpty() && found.stream().noneMatch(BenchmarkSuite::takesSize)) {
+            throw new IllegalArgumentException("no benchmark has the @Param that gets {size}. Check its name after -p");
+        }
+        return new BenchmarkSuite(command, found);
+    }
+
+    private static boolean takesSize(Benchmark benchmark) {
+        return benchmark.parameters().containsValue(List.of(ScenarioPlan.SIZE));
+    }
+
+    /** Those of the benchmarks that belong to one of the classes with these binary names. */
+    public BenchmarkSuite inClasses(Set<String> names) {
+        return new BenchmarkSuite(
+                command,
+                benchmarks.stream()
+                        .filter(benchmark -> names.contains(benchmark.className()))
+                        .toList());
+    }
+
+    /** The number of {@link #cases}. */
+    public long size() {
+        return Math.round(benchmarks.stream().mapToDouble(Benchmark::cases).sum());
+    }
+
+    /**
+     * All cases, in JMH's order.
+     *
+     * @throws IllegalArgumentException if there are too many; the message is for the user
+     */
+    public List<ScenarioPlan> cases() {
+        if (size() > MAX_CASES) {
+            throw new IllegalArgumentException(
+                    "the benchmarks and their parameters make " + size() + " cases, but Postage counts at most "
+                            + MAX_CASES + " at once. Select some with a regular expression, or with -p NAME=VALUE");
+        }
+        return benchmarks.stream()
+                .flatMap(benchmark -> benchmark.combinations().stream().map(values -> plan(benchmark, values)))
+                .toList();
+    }
+
+    /** One case for each benchmark, with the last value of each parameter, which is usually the largest. */
+    public List<ScenarioPlan> lastCases() {
+        return benchmarks.stream()
+                .map(benchmark -> {
+                    SortedMap<String, String> last = new TreeMap<>();
+                    benchmark.parameters().forEach((name, values) -> last.put(name, values.get(values.size() - 1)));
+                    return plan(benchmark, last);
+                })
+                .toList();
+    }
+
+    /**
+     * The case for a command that can only measure one.
+     *
+     * @throws IllegalArgumentException if there are several; the message is for the user
+     */
+    public ScenarioPlan onlyCase() {
+        List<ScenarioPlan> cases = cases();
+        if (cases.size() > 1) {
+            throw new IllegalArgumentException(
+                    "this command measures one benchmark with one set of parameters, but there are "
+                            + cases.size() + ": " + listed(cases.stream().map(ScenarioPlan::name))
+                            + ". Select one with a regular expression and -p NAME=VALUE");
+        }
+        return cases.get(0);
+    }
+
+    /** Says where the benchmarks are not run as they ask to be. */
+    public List<String> notes() {
+        String groups = names(benchmark -> benchmark.group() > 1);
+        String threaded = names(benchmark -> benchmark.group() == 1 && benchmark.threads() != 1);
+        String dropped = listed(
+                benchmarks.stream().flatMap(benchmark -> ForkOptions.of(benchmark.options()).dropped().stream()));
+        return Stream.of(
+                        groups.isEmpty() ? "" : "A @Group of threads cannot be counted: " + groups + ".",
+                        threaded.isEmpty() ? "" : "Counted on one thread, and so without contention: " + threaded + ".",
+                        dropped.isEmpty()
+                                ? ""
+                                : "Left out of @Fork's options, because Postage sets up the JVM: " + dropped + ".")
+                .filter(note -> !note.isEmpty())
+                .toList();
+    }
+
+    private String names(Predicate<Benchmark> condition) {
+        return listed(benchmarks.stream().filter(condition).map(Benchmark::method));
+    }
+
+    private static String listed(Stream<String> names) {
+        List<String> all = names.distinct().toList();
+        return all.size() <= MAX_LISTED
+                ? String.join(", ", all)
+                : String.join(", ", all.subList(0, MAX_LISTED)) + " and " + (all.size() - MAX_LISTED) + " more";
+    }
+
+    private ScenarioPlan plan(Benchmark benchmark, SortedMap<String, String> values) {
+        Program jmh = command.program();
+        JavaArguments java = new JavaArguments(IndirectOptions.expanded(jmh.words(), jmh.directory()));
+        List<String> words = new ArrayList<>(ForkOptions.of(benchmark.options()).passed());
+        words.addAll(java.jar().isPresent() ? java.otherOptions() : java.options());
+        java.jar().ifPresent(jar -> words.addAll(List.of("-cp", jar)));
+        words.add(BenchmarkCase.MAIN_CLASS);
+        words.addAll(arguments(benchmark, values));
+        List<String> method = List.of(benchmark.method());
+        return new ScenarioPlan(
+                        name(benchmark, values),
+                        new Program(words, jmh.directory(), jmh.inputs()),
+                        method,
+                        method,
+                        command.excluded(),
+                        command.threads(),
+                        command.clock(),
+                        command.follows(),
+                        0,
+                        command.metrics())
+                .withSizes(takesSize(benchmark) ? command.sizes() : Sizes.NONE);
+    }
+
+    private static List<String> arguments(Benchmark benchmark, SortedMap<String, String> values) {
+        List<String> arguments = new ArrayList<>(List.of(
+                BenchmarkCase.BENCHMARK + "=" + encoded(benchmark.name()),
+                "n=" + ScenarioPlan.DELIVERIES,
+                BenchmarkCase.BATCH + "=" + (benchmark.singleShot() || benchmark.batch() > 1 ? benchmark.batch() : 0),
+                BenchmarkCase.OPERATIONS + "=" + benchmark.operations(),
+                BenchmarkCase.GROUP + "=" + benchmark.group(),
+                BenchmarkCase.LENGTH + "=" + BenchmarkCase.FROM_COUNTS));
+        values.forEach((name, value) -> arguments.add("param." + name + "=" + encoded(value)));
+        return arguments;
+    }
+
+    /** Keeps a value from being taken for a placeholder, or from being garbled by the locale. */
+    private static String encoded(String value) {
+        return value.equals(ScenarioPlan.SIZE) ? value : URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    private static String name(Benchmark benchmark, SortedMap<String, String> values) {
+        String parameters = values.entrySet().stream()
+                .filter(parameter -> !parameter.getValue().equals(ScenarioPlan.SIZE))
+                .map(parameter -> parameter.getKey() + "=" + readable(parameter.getValue()))
+                .collect(Collectors.joining(","));
+        return benchmark.method() + (parameters.isEmpty() ? "" : "[" + parameters + "]");
+    }
+
+    /** A value that has to be changed gets its hash code, so that names stay unique. */
+    private static String readable(String value) {
+        String printable = value.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}\\x{10000}-\\x{10FFFF}]", "?");
+        return printable.equals(value) && value.length() <= MAX_VALUE_LENGTH
+                ? value
+                : printable.substring(0, Math.min(printable.length(), MAX_VALUE_LENGTH)) + "~"
+                        + Integer.toHexString(value.hashCode());
+    }
+}

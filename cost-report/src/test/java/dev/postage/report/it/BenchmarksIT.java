@@ -1,0 +1,212 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.RecordedTree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Counts benchmarks with the real JMH. */
+@Tag("ci")
+final class BenchmarksIT {
+    private static final String ARRAYS = """
+            @Param({"2", "5"}) int arrays;
+            @Benchmark @OperationsPerInvocation(10) public void fills(Blackhole hole) {
+                for (int i = 0; i < 10 * arrays; i++) hole.consume(new byte[8]);
+                %s
+            }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void checksABaselineInOneJvmAndNamesTheLineThatGrew() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        project.compile(ARRAYS.formatted(""), "");
+
+        project.run("count --save-baseline main --json out.json", "-p", "arrays=3")
+                .ends(0);
+        assertThat(rows(project))
+                .containsExactly("shop.Bench#fills[arrays=3]: 10000 operations, 3.0 objects, 72.0 bytes");
+        assertThat(project.result().measured()).allMatch(row -> row.certainty().exact());
+
+        assertThat(project.run("count --baseline main", "-p", "arrays=3")
+                        .ends(0)
+                        .out())
+                .contains("one JVM");
+
+        project.compile(ARRAYS.formatted("for (int i = 0; i < 10; i++) hole.consume(new long[1]);"), "");
+        assertThat(project.run("count --baseline main", "-p", "arrays=3")
+                        .ends(3)
+                        .out())
+                .contains(
+                        "4 objects instead of 3",
+                        "Bench.fills(Bench.java:8) allocates long[]: +1 object, +9.5 instructions");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {JmhProject.OLDEST, JmhProject.NEWEST})
+    void countsOnlyTheOperations(String release) throws Exception {
+        JmhProject project = new JmhProject(folder, release);
+        project.compile("""
+                @State(Scope.Thread) public static class Fresh {
+                    int[][] rows;
+                    @Setup(Level.Invocation) public void fill() { rows = new int[50][4]; }
+                }
+                @State(Scope.Thread) public static class Text { @Param("a, {n}") String text; }
+                static final int ITEMS = Integer.getInteger("shop.items", 0);
+                int left;
+                @Setup(Level.Iteration) public void check() { left = 3; inherited(); }
+                public static class Inner { @Benchmark public int afterSetUp(Fresh fresh) { return fresh.rows.length; } }
+                @Benchmark public Object odd(Text text) { return new long[text.text.length()]; }
+                @Benchmark @Threads(4) @Fork(jvmArgsAppend = {"-Dshop.items=4", "-XX:+UseG1GC"})
+                public void forked(Blackhole hole) { for (int i = 0; i < ITEMS; i++) hole.consume(new byte[8]); }
+                @Benchmark @BenchmarkMode(Mode.SingleShotTime) @Measurement(batchSize = 3)
+                public Object runsOut() { return new byte[--left]; }
+                """, "@org.openjdk.jmh.annotations.Benchmark public Object inherited() { return new int[4]; }");
+
+        CommandLineRun run = project.run("count --json out.json").ends(0);
+
+        assertThat(rows(project))
+                .containsExactly(
+                        "shop.Bench$Inner#afterSetUp: 1000 operations, 0.0 objects, 0.0 bytes",
+                        "shop.Bench#forked: 1000 operations, 4.0 objects, 96.0 bytes",
+                        "shop.Bench#inherited: 1000 operations, 1.0 objects, 32.0 bytes",
+                        "shop.Bench#odd[text=a, {n}]: 1000 operations, 1.0 objects, 64.0 bytes",
+                        "shop.Bench#runsOut: 10 operations, 3.0 objects, 64.0 bytes");
+        assertThat(project.result().measured()).allMatch(row -> row.certainty().exact());
+        assertThat(run.err()).contains("without contention: shop.Bench#forked", "-XX:+UseG1GC");
+        assertThat(run.out()).doesNotContain("date", "retain");
+    }
+
+    @Test
+    void namesWhatCannotBeCountedAndJudgesTheRest() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        project.compile("""
+                @Benchmark public void breaks() { throw new IllegalStateException("out of stock"); }
+                @Benchmark public void hangs() throws Exception { Thread.currentThread().join(); }
+                @Benchmark @Group("pair") public void reads() {}
+                @Benchmark @Group("pair") public void writes() {}
+                @Setup public void leaveAThread() { new java.util.Timer(); }
+                @Benchmark public Object works() { return new int[4]; }
+                """, "");
+
+        String out = project.run("count --time-limit 20s --limit *works:objects<=0 --json out.json")
+                .ends(1)
+                .out();
+
+        assertThat(out)
+                .contains(
+                        "IllegalStateException: out of stock",
+                        "did not finish within 20",
+                        "@Group of 2 threads",
+                        "1 over a limit",
+                        "3 failed");
+        assertThat(rows(project)).containsExactly("shop.Bench#works: 1000 operations, 1.0 objects, 32.0 bytes");
+    }
+
+    @Test
+    void keepsTheNumberOfOperationsOfTheBaseline() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        String spins =
+                "@Benchmark public int spins() { int sum = 0; for (int i = 0; i < %d; i++) sum += i; return sum; }";
+        project.compile(spins.formatted(20_000), "");
+        project.run("count --save-baseline main --no-lines").ends(0);
+
+        project.compile(spins.formatted(10), "");
+        assertThat(project.run("count --baseline main --json out.json").ends(0).out())
+                .contains("improved");
+        assertThat(rows(project)).containsExactly("shop.Bench#spins: 100 operations, 0.0 objects, 0.0 bytes");
+    }
+
+    @Test
+    void takesAParameterAsTheSize() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        project.compile("""
+                @Param("1") int items;
+                @Benchmark @OperationsPerInvocation(2) public void pairs(Blackhole hole) {
+                    for (int i = 0; i < 2 * items * items; i++) hole.consume(new byte[8]);
+                }
+                """, "");
+
+        assertThat(project.run("count --sizes 10,20,40,80 --limit *:objects<=linear", "-p", "items={size}")
+                        .ends(3)
+                        .out())
+                .contains("Quadratic instead of linear: 1 n² objects, in Bench.pairs(Bench.java:7)");
+    }
+
+    @Test
+    void drawsOneCasePerOperation() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        project.compile(ARRAYS.formatted(""), "");
+
+        assertThat(project.run("flame").ends(2).err()).contains("fills[arrays=2], shop.Bench#fills[arrays=5]");
+        project.run("flame --metric objects -o fills.tree --save-baseline main", "-p", "arrays=5")
+                .ends(0);
+
+        RecordedTree tree = new Baselines(folder.resolve("baselines"))
+                .tree("main", "shop.Bench#fills[arrays=5]")
+                .orElseThrow();
+        assertThat(tree.messages()).isEqualTo(10_000);
+        assertThat(tree.tree().total().blocks()).isEqualTo(50_000);
+        assertThat(folder.resolve("fills.tree")).content().contains("fills").doesNotContain("_jmh", "consume");
+    }
+
+    @Test
+    void writesAConfigurationWithLimitsForEachCase() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        project.compile(ARRAYS.formatted(""), "");
+        project.run("init", "fills").ends(0);
+        Path file = folder.resolve("postage.yaml");
+        assertThat(file)
+                .content()
+                .contains("  - main: org.openjdk.jmh.Main", "arguments: [fills]", "objects<=2 ", "objects<=5 ");
+
+        project.compile(
+                ARRAYS.formatted("if (arrays == 5) for (int i = 0; i < 10; i++) hole.consume(new long[1]);"), "");
+        assertThat(CommandLineRun.of(folder, "bench-code", "--no-lines").ends(3).out())
+                .contains("objects<=5 ", "1 pass", "1 over a limit");
+
+        Files.writeString(file, Files.readString(file).replace("arrays=5", "arrays=6"));
+        assertThat(CommandLineRun.of(folder, "bench-code").ends(2).err())
+                .contains("'shop.Bench#fills[arrays=6]' matches no benchmark");
+    }
+
+    @Test
+    void explainsWhyThereIsNothingToCount() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        assertThat(project.run("count").ends(2).err()).contains("no META-INF/BenchmarkList", "annotation processor");
+
+        project.compile(ARRAYS.formatted(""), "");
+        assertThat(project.run("count", "-e", "fills").ends(2).err()).contains("no benchmark matches '-e fills'");
+        assertThat(project.run("count", "-wrong").ends(2).err()).contains("JMH cannot select the benchmarks");
+        assertThat(project.run("count --inside shop.Bench#fills").ends(2).err()).contains("do not apply to JMH");
+        assertThat(project.run("count --sizes 1,2,4,8", "-p", "array={size}")
+                        .ends(2)
+                        .err())
+                .contains("no benchmark has the @Param");
+        String many = IntStream.rangeClosed(1, 1_001).mapToObj(String::valueOf).collect(Collectors.joining(","));
+        assertThat(project.run("count", "-p", "arrays=" + many).ends(2).err()).contains("make 1001 cases");
+    }
+
+    private static List<String> rows(JmhProject project) throws Exception {
+        return project.result().measured().stream()
+                .map(row -> "%s: %d operations, %s objects, %s bytes"
+                        .formatted(
+                                row.name(),
+                                row.messages(),
+                                (double) row.steady().blocks().difference() / row.messages(),
+                                (double) row.steady().bytes().difference() / row.messages()))
+                .toList();
+    }
+}
