@@ -14,6 +14,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -176,6 +177,14 @@ final class UpgradeCommand extends LaunchingCommand {
                     + spec.usageMessage().footer()[bisected.isPresent() ? 1 : 0].strip());
         }
         ScenarioPlan plan = program.plan(typed.program().get(), console);
+        if (BenchmarkSuite.isStartedBy(plan.program()) && !range && flame.isEmpty() && !run.timed()) {
+            return run.compareBenchmarks(
+                    library.setup(names.get(0)),
+                    names.subList(1, names.size()),
+                    plan,
+                    options.limits(List.of()),
+                    program.givenMiddle().isEmpty());
+        }
         List<ScopedLimit> parsed = options.limits(List.of(plan.name()));
         Requests.requireSizes(parsed, List.of(plan));
         if (flame.isPresent()) {

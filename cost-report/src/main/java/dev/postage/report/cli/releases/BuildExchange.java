@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * <p>The build appends rows to {@code facts}: a module's folder, a key and a value, separated by tabs. The keys are:
  *
  * <ul>
- *   <li>{@code output}, {@code tests}, {@code classpath}, {@code declared}, {@code selected}: the {@link BuiltModule}
+ *   <li>{@code output}, {@code tests}, {@code classpath}, {@code benchmarks}, {@code declared}, {@code selected}: the {@link BuiltModule}
  *   <li>{@code unreached}, {@code counts}, {@code broken}, {@code crashed}: the {@link BuildResult}
  *   <li>{@code reports}, a folder of Surefire's reports, or {@code outcome}, with a test's class, name, status and message
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable

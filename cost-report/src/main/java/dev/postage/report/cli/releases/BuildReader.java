@@ -77,6 +77,9 @@ record BuildReader(
                 Path.of(own.values("output").get(0)),
                 own.values("tests").stream().map(Path::of).toList(),
                 own.values("classpath").stream().map(jars::get).toList(),
+                own.values(own.has("benchmarks") ? "benchmarks" : "classpath").stream()
+                        .map(Path::of)
+                        .toList(),
                 Set.copyOf(own.values("declared")),
                 own.has("selected"));
     }

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param output where the build writes, such as {@code target}
  * @param testClasses folders of compiled tests
  * @param classPath the folders and jars that its tests run with
+ * @param benchmarkClassPath the same for its JMH benchmarks, if it has any
  * @param declared artifact IDs that its build file names
  * @param selected false if it is outside the user's folder, and only built for the modules inside
  */
@@ -21,12 +22,14 @@ public record BuiltModule(
         Path output,
         List<Path> testClasses,
         List<Jar> classPath,
+        List<Path> benchmarkClassPath,
         Set<String> declared,
         boolean selected) {
 
     public BuiltModule {
         testClasses = List.copyOf(testClasses);
         classPath = List.copyOf(classPath);
+        benchmarkClassPath = List.copyOf(benchmarkClassPath);
         declared = Set.copyOf(declared);
     }
 

@@ -62,7 +62,7 @@ final class CommitComparison {
             if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios()) {
                 compareTests();
             }
-            if (options.subject() != Subject.TESTS && hasScenarios()) {
+            if (options.subject() != Subject.TESTS && hasScenariosOrBenchmarks()) {
                 compareScenarios(meter);
             }
             if (reports.isEmpty()) {
@@ -86,6 +86,15 @@ final class CommitComparison {
                 || !ProjectTests.find(modules).isEmpty();
     }
 
+    private boolean hasScenariosOrBenchmarks() throws LaunchException, IOException, InterruptedException {
+        for (BuiltModule module : checkout.build(now)) {
+            if (ModuleBenchmarks.mayExistIn(module)) {
+                return true;
+            }
+        }
+        return hasScenarios();
+    }
+
     private void compareScenarios(UpgradeMeter meter)
             throws LaunchException, ConfigurationException, LimitException, IOException, DocumentException,
                     InterruptedException {
@@ -101,6 +110,11 @@ final class CommitComparison {
         scenarios
                 .compare(checkout, base, now)
                 .forEach((name, report) -> reports.put(reports.containsKey(name) ? "postage.yaml" : name, report));
+        ProjectBenchmarks benchmarks = new ProjectBenchmarks(checkout, base, now, limits);
+        benchmarks
+                .compare(meter, !reports.isEmpty())
+                .forEach((name, report) -> reports.put(reports.containsKey(name) ? name + " (JMH)" : name, report));
+        notes.addAll(benchmarks.notes());
         List<String> names = reports.values().stream()
                 .flatMap(report -> report.scenarios().stream())
                 .map(ReportDocument.Entry::name)
@@ -122,7 +136,7 @@ final class CommitComparison {
             return;
         }
         unmatchedLimits = suites.unmatched(options.limits());
-        if (!unmatchedLimits.isEmpty() && (options.subject() == Subject.TESTS || !hasScenarios())) {
+        if (!unmatchedLimits.isEmpty() && (options.subject() == Subject.TESTS || !hasScenariosOrBenchmarks())) {
             throw new LimitException(
                     unmatchedLimits.get(0), "matches no test. Use a pattern for package.Class.method or an endpoint");
         }

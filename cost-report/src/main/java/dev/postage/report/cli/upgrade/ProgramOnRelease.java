@@ -5,6 +5,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,7 @@ final class ProgramOnRelease {
      */
     ScenarioPlan on(List<String> classPath) throws LaunchException {
         String main = java.mainClass()
+                .or(() -> plan.program().classPath().mainClass().filter(BenchmarkSuite.JMH_MAIN::equals))
                 .orElseThrow(
                         () -> new LaunchException("the library cannot be replaced in a program that has no main class"
                                 + " on its command line. After '--', give the program's own classes, as in:"

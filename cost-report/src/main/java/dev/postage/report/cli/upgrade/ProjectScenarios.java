@@ -8,6 +8,7 @@ import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.LineRun;
@@ -99,9 +100,11 @@ final class ProjectScenarios {
                                 counts(module, configuration),
                                 names -> measureAgain(checkout.build(base), module.name(), names),
                                 names -> measureAgain(checkout.build(now), module.name(), names));
-                all.put(
-                        module.label("scenarios"),
-                        ReportDocument.of(report).withTimings(timings(module, configuration, report)));
+                if (!report.results().isEmpty()) {
+                    all.put(
+                            module.label("scenarios"),
+                            ReportDocument.of(report).withTimings(timings(module, configuration, report)));
+                }
             }
         }
         return all;
@@ -172,15 +175,16 @@ final class ProjectScenarios {
         return BlockedTimeCheck.judgeCounts(baseline, cost, configured, limits);
     }
 
+    /** Benchmarks are left to {@link ProjectBenchmarks}. */
     private Report report(Configuration configuration) throws LaunchException, InterruptedException {
-        return meter.measure(
-                configuration,
-                configuration.scenarios().stream()
-                        .filter(ConfiguredScenario::byDefault)
-                        .map(this::withLimitedMetrics)
-                        .toList(),
-                // which scenario will fail is only known when the first commit is gone
-                LineRun.ALWAYS);
+        List<ConfiguredScenario> scenarios = configuration.scenarios().stream()
+                .filter(scenario -> scenario.byDefault() && !BenchmarkCase.isOne(scenario.plan()))
+                .map(this::withLimitedMetrics)
+                .toList();
+        // which scenario will fail is only known when the first commit is gone
+        return scenarios.isEmpty()
+                ? new Report(List.of(), false)
+                : meter.measure(configuration, scenarios, LineRun.ALWAYS);
     }
 
     /** The meter checks no limits, so it has to be asked for the metrics that they name. */
@@ -196,7 +200,7 @@ final class ProjectScenarios {
                 scenario.scenario(), plan, scenario.limits(), scenario.byDefault(), scenario.clock());
     }
 
-    private static Configuration configuration(BuiltModule module) throws ConfigurationException {
+    static Configuration configuration(BuiltModule module) throws ConfigurationException {
         String classPath = module.classPath().stream()
                 .map(entry -> entry.file().toString())
                 .collect(Collectors.joining(File.pathSeparator));

@@ -6,8 +6,10 @@ import dev.postage.report.cli.releases.ExternalTool;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.Library;
 import dev.postage.report.cli.releases.Repositories;
+import dev.postage.report.cli.session.Benchmarks;
 import dev.postage.report.cost.BlockedTime;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -182,7 +184,11 @@ public final class ReleaseMeasurements {
 
     private MeasuredRelease measure(String version) throws LaunchException, InterruptedException {
         List<Jar> jars = jars(version);
-        ScenarioPlan plan = plan(program.with(version(version)), jars, version);
+        ScenarioPlan command = plan(version);
+        // a search or a history follows one benchmark, with the same N for all releases
+        ScenarioPlan plan = BenchmarkCase.asRequested(
+                        Benchmarks.single(command, meter.session().console()))
+                .called(command.name());
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         ScenarioResult result = meter.measure(plan, printed);
         Judged judged = succeeded(result, version);
@@ -196,8 +202,14 @@ public final class ReleaseMeasurements {
         return new MeasuredRelease(version, jars, plan, judged.cost(), lines);
     }
 
-    private ScenarioPlan plan(ClientProgram filled, List<Jar> jars, String version)
-            throws LaunchException, InterruptedException {
+    /**
+     * How the program runs with a release, for which it is prepared and compiled.
+     *
+     * @throws LaunchException if that fails
+     */
+    ScenarioPlan plan(String version) throws LaunchException, InterruptedException {
+        ClientProgram filled = program.with(version(version));
+        List<Jar> jars = jars(version);
         prepare(version);
         ProgramOnRelease onRelease = new ProgramOnRelease(filled.plan(), jars);
         List<String> classPath = new ArrayList<>(onRelease.classPath());

@@ -104,6 +104,22 @@ public record UpgradeRun(
         return exitCode;
     }
 
+    /**
+     * Compares the benchmarks that a JMH command line selects between two releases of a library.
+     *
+     * @param ownLength whether each case gets its own N
+     * @throws LaunchException if a release cannot be found, or no case can be measured
+     * @throws IOException if a file cannot be written
+     */
+    public int compareBenchmarks(
+            LibrarySetup library, List<String> versions, ScenarioPlan jmh, List<ScopedLimit> limits, boolean ownLength)
+            throws LaunchException, IOException, InterruptedException {
+        RunSeries series = new RunSeries(messages.deliveries(), false, 1);
+        ReleaseMeasurements releases = library.releases(versions, jmh, series, messages, session);
+        return write(new ReleaseBenchmarks(releases, new UpgradeMeter(session, series, messages, false), ownLength)
+                .compare(versions.get(0), versions.get(1), limits));
+    }
+
     private Timing timing(ReleaseMeasurements releases, ReleaseComparison comparison)
             throws LaunchException, InterruptedException {
         try (Engine engine = session.engine();

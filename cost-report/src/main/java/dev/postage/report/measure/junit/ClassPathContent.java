@@ -32,9 +32,9 @@ final class ClassPathContent {
     private static final Pattern LAUNCHER = Pattern.compile(
             "(surefire|gradle-worker|idea_rt|junit\\d?-(rt|platform|jupiter|vintage)|apiguardian|opentest4j|postage-junit).*\\.jar");
 
-    /** These describe the build, often with its time or commit. */
+    /** These describe the build, often with its time or commit, or list all of its benchmarks. */
     private static final Pattern BUILD_INFO = Pattern.compile(
-            "META-INF/(MANIFEST\\.MF|maven/.*|build-info\\.properties|.*\\.kotlin_module)|git\\.properties");
+            "META-INF/(BenchmarkList|CompilerHints|MANIFEST\\.MF|maven/.*|build-info\\.properties|.*\\.kotlin_module)|git\\.properties");
 
     /** A build may write a password into a resource, and a digest of it would let anyone test their guesses. */
     private static final Pattern SECRET = Pattern.compile(

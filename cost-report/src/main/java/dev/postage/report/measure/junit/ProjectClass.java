@@ -51,13 +51,14 @@ record ProjectClass(String name, String digest, List<String> supertypes, Mention
         return mentions;
     }
 
-    /** Whether it declares tests, so that only JUnit looks for it. */
+    /** Whether it declares tests or benchmarks, so that only JUnit or JMH looks for it. */
     boolean isTest() {
         return Stream.of(
                         "dev.postage.junit.MessageCost",
                         "org.junit.jupiter.api.Test",
                         "org.junit.jupiter.params.ParameterizedTest",
-                        "org.junit.Test")
+                        "org.junit.Test",
+                        "org.openjdk.jmh.annotations.Benchmark")
                 .anyMatch(mentions.words::contains);
     }
 

@@ -45,8 +45,8 @@ final class MissingResultCheckTest {
                         .run(null, null, null, "-proc:none", "-d", folder.toString(), source.toString()))
                 .isZero();
         Jar classes = new Jar(new Library("", "", ""), "", folder);
-        assertThat(CostTestFinder.in(
-                        new BuiltModule("", folder, folder, List.of(folder), List.of(classes), Set.of(), true)))
+        assertThat(CostTestFinder.in(new BuiltModule(
+                        "", folder, folder, List.of(folder), List.of(classes), List.of(), Set.of(), true)))
                 .allMatch(test -> test.outermostClass().equals("dev.postage.junit.T"))
                 .extracting(test -> test.name().replace("dev.postage.junit.", ""))
                 .containsExactlyInAnyOrder("T#inherited", "T#composed", "T#internal", "Base$In#nested");

@@ -1,0 +1,125 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares benchmarks between commits of real Maven and Gradle builds, and between releases of a library. */
+@Tag("ci")
+final class CompareBenchmarksIT {
+    private static final String POM = """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>com.acme</groupId><artifactId>%s</artifactId><version>1</version>
+              <properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
+              %s
+            </project>
+            """;
+    private static final String DEPENDENCY =
+            "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"main", "test"})
+    void measuresWhatAChangeReachesInAMavenModule(String sourceSet) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.write(".mvn/jvm.config", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        shop.write(
+                "pom.xml",
+                POM.formatted(
+                        "shop",
+                        "<packaging>pom</packaging><modules><module>core</module><module>bench</module></modules>"));
+        shop.write("core/pom.xml", POM.formatted("core", ""));
+        shop.write(
+                "bench/pom.xml",
+                POM.formatted(
+                        "bench",
+                        "<dependencies>" + DEPENDENCY.formatted("com.acme", "core", "1")
+                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-core", JmhProject.NEWEST)
+                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)
+                                + "</dependencies>"));
+
+        comparesTheTill(shop, "bench/src/" + sourceSet);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gradle", "\"$OLDEST_GRADLE_HOME/bin/gradle\""})
+    void findsGradlesJmhSourceSet(String gradle) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.write("gradlew", "exec " + gradle + " \"$@\"");
+        shop.write("settings.gradle", "include 'core', 'bench'");
+        shop.write(
+                "gradle.properties",
+                "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m");
+        shop.write("bench/build.gradle", """
+                sourceSets { jmh }
+                dependencies {
+                    jmhImplementation project(':core'), 'org.openjdk.jmh:jmh-core:%1$s'
+                    jmhAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:%1$s'
+                }
+                """.formatted(JmhProject.NEWEST));
+        shop.write(
+                "build.gradle", "subprojects { apply plugin: 'java'; repositories { mavenLocal(); mavenCentral() } }");
+
+        comparesTheTill(shop, "bench/src/jmh");
+    }
+
+    private static void comparesTheTill(ShopProject shop, String sources) throws Exception {
+        shop.till("core", 10);
+        shop.write(sources + "/java/bench/TillBench.java", """
+                package bench;
+                public class TillBench {
+                    @org.openjdk.jmh.annotations.Benchmark public void adds() { core.Till.add(); }
+                    @org.openjdk.jmh.annotations.Benchmark public void breaks() { throw new IllegalStateException("closed"); }
+                }
+                """);
+        shop.write(
+                sources + "/java/bench/OtherBench.java",
+                "package bench; public class OtherBench { @org.openjdk.jmh.annotations.Benchmark public void idles() {} }");
+        shop.commit();
+        shop.till("core", 11);
+
+        assertThat(shop.compareIn(".", "--verbose").ends(3).out())
+                .contains(
+                        "bench.TillBench#adds",
+                        "11 objects instead of 10",
+                        "Till.add(Till.java:4)",
+                        "skipped 1 of 3",
+                        "bench.TillBench#breaks was not checked",
+                        "closed")
+                .doesNotContain("idles");
+    }
+
+    @Test
+    void comparesTwoReleasesOfALibrary(@TempDir Path home) throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        Files.writeString(folder.resolve("Bench.java"), JmhProject.source("""
+                io.micrometer.core.instrument.Timer timer = new io.micrometer.core.instrument.simple.SimpleMeterRegistry().timer("orders");
+                @Benchmark public void records() { timer.record(1, java.util.concurrent.TimeUnit.SECONDS); }
+                @Benchmark public Object idles() { return new int[4]; }
+                """).replace(" extends Base", ""));
+        String classPath =
+                project.jars() + File.pathSeparator + JmhProject.jar("jmh-generator-annprocess-" + JmhProject.NEWEST);
+        String command = "upgrade --sources Bench.java io.micrometer:micrometer-core 1.5.1 1.6.0 -- -cp " + classPath
+                + " org.openjdk.jmh.Main";
+
+        CommandLineRun run = CommandLineRun.of(
+                folder, RememberingMaven.install(home), console -> console.execute(command.split(" ")));
+
+        assertThat(run.ends(3).out())
+                .contains(
+                        "shop.Bench#records",
+                        "TimeWindowMax.record(TimeWindowMax.java:69)",
+                        "1 pass",
+                        "1 over a limit");
+    }
+}
