@@ -54,7 +54,11 @@ public final class Benchmarks {
         }
     }
 
-    /** @param cases at least one */
+    /**
+     * The cases as a configuration's scenarios, without limits of their own.
+     *
+     * @param cases at least one
+     */
     public static ScenarioSelection selection(List<ScenarioPlan> cases, Expectation expectation) {
         return ScenarioSelection.all(new Configuration(
                 cases.get(0).program().directory().resolve("postage.yaml"),
