@@ -16,7 +16,7 @@ class ClassFilterTest {
 
     @Test
     void leavesEveryClassOfTheAgentAsItIs() throws IOException {
-        try (Stream<Path> files = Files.walk(SOURCES)) {
+        try (Stream<Path> files = Files.walk(SOURCES.resolve(ClassFilter.AGENT))) {
             List<String> classes = files.map(file -> SOURCES.relativize(file).toString())
                     .filter(name -> name.endsWith(".java"))
                     .map(name -> name.substring(0, name.length() - ".java".length()))

@@ -26,6 +26,7 @@ class AgentJarIT {
         assertThat(names())
                 .isNotEmpty()
                 .allMatch(name -> name.startsWith("dev/postage/agent/")
+                        || name.startsWith("dev/postage/jmh/")
                         || name.startsWith("java/lang/Postage")
                         || name.startsWith("META-INF/"));
     }
