@@ -18,7 +18,7 @@ final class Destinations {
     private static final Pattern GENERATED =
             Pattern.compile(ANONYMOUS + "|" + UUID + "|\\bID[:_].+|\\p{XDigit}{16,}|\\d{6,}");
 
-    /** A server's address depends on the environment, and its port may be chosen anew for each run. */
+    /** A server's address depends on the environment, and its port may differ in each run. */
     private static final Pattern ADDRESS = Pattern.compile("(\\[[^]]*]|[\\w.-]*):\\d+(?![\\w:.-])");
 
     private static final Pattern PARAMETERS = Pattern.compile("[?;#].*", Pattern.DOTALL);
