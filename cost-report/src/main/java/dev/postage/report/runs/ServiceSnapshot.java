@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -81,6 +82,12 @@ public record ServiceSnapshot(
         SortedMap<String, HandledRequests> kept = new TreeMap<>(handled);
         kept.keySet().retainAll(rows);
         return new ServiceSnapshot(process, kept, tallies, waits, timers, uncounted, calls);
+    }
+
+    /** The same without these rows. */
+    public ServiceSnapshot withoutRows(Set<String> rows) {
+        return withRows(
+                handled.keySet().stream().filter(row -> !rows.contains(row)).collect(Collectors.toSet()));
     }
 
     /** The work that is in none of these rows. */

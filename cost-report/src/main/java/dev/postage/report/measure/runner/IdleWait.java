@@ -127,6 +127,19 @@ final class IdleWait {
         before = now;
     }
 
+    /**
+     * The guessed handlers that keep running without a load. To be called after the last one, when no backlog can pass for a timer.
+     *
+     * @throws LaunchException if the agent does not answer
+     */
+    Set<String> timers() throws LaunchException, InterruptedException {
+        if (!timers.isEmpty()) {
+            timers.clear();
+            poll(0);
+        }
+        return Set.copyOf(timers);
+    }
+
     /** The states from the end of the previous wait until the service is at rest. */
     private List<State> poll(long n) throws LaunchException, InterruptedException {
         long startNs = System.nanoTime();

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -129,8 +130,11 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
         return whileRunning(plan, options, (service, program) -> {
             IdleWait idle = new IdleWait(service, files().counts(), warnings);
             List<RawCounts> counts = new ServiceLoad(service, idle, plan.sizes(), files().counts(), dumps).take(steps);
+            Set<String> timers = idle.timers();
             service.stop();
-            return read(counts, steps, plan, program);
+            return read(counts, steps, plan, program).stream()
+                    .map(snapshot -> snapshot.withoutRows(timers))
+                    .toList();
         });
     }
 
