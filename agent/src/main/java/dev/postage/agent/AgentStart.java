@@ -1,7 +1,10 @@
 package dev.postage.agent;
 
-import dev.postage.agent.collect.CountsFileLock;
-import dev.postage.agent.collect.OtherAgents;
+import dev.postage.agent.collect.process.CountsFileLock;
+import dev.postage.agent.collect.process.OtherAgents;
+import dev.postage.agent.options.AgentOptions;
+import dev.postage.agent.startup.AgentClassGuard;
+import dev.postage.agent.startup.BootClasses;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.Optional;

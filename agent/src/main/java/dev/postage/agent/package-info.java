@@ -1,7 +1,6 @@
 /**
- * The agent's entry point: {@code premain}, option parsing, startup checks, and the code that connects the other
- * packages.
+ * The agent's entry points: {@code premain}, which installs the agent's parts, and two programs that prepare a JDK for it.
  *
- * <p>May import: every package of the agent except {@code counts} and {@code flags}. No other package imports this one.
+ * <p>No other package imports this one.
  */
 package dev.postage.agent;

@@ -6,7 +6,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -28,48 +27,63 @@ class LayersTest {
     private static final String UNSAFE = "jdk.internal.misc";
     private static final String ASM = "net.bytebuddy.jar.asm..";
 
-    private static final List<String> PROBES = List.of(JDK, UNSAFE, ASM, ".boot", ".instrument", ".library", ".sites");
+    private static final List<String> PROBES = List.of(
+            JDK,
+            UNSAFE,
+            ASM,
+            ".boot",
+            ".instrument.classfile",
+            ".instrument.metric",
+            ".instrument.plan",
+            ".library",
+            ".sites");
+    private static final List<String> WIRING = List.of(
+            JDK,
+            UNSAFE,
+            ".boot",
+            ".cache",
+            ".collect..",
+            ".contact",
+            ".determinism",
+            ".heap",
+            ".instrument..",
+            ".library..",
+            ".options",
+            ".probe",
+            ".probe.sql",
+            ".runtime",
+            ".sites",
+            ".startup");
 
     /** What each package may use besides itself. A leading dot stands for {@link #ROOT}, and two trailing dots include subpackages. */
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
-            entry(
-                    ROOT,
-                    List.of(
-                            JDK,
-                            UNSAFE,
-                            ".boot",
-                            ".cache",
-                            ".collect",
-                            ".contact",
-                            ".determinism",
-                            ".heap",
-                            ".instrument",
-                            ".library..",
-                            ".metrics",
-                            ".probe",
-                            ".probe.sql",
-                            ".sites")),
+            entry(ROOT, WIRING),
             entry(".boot", List.of("java.lang", "java.lang.ref", UNSAFE, "jdk.internal.vm.annotation")),
-            entry(".cache", List.of(JDK, UNSAFE, ".boot", ".instrument", ".sites")),
-            entry(".collect", List.of(JDK, "com.sun.management", ".boot", ".counts", ".heap", ".library..", ".sites")),
+            entry(".cache", List.of(JDK, UNSAFE, ".boot", ".instrument..", ".sites")),
+            entry(
+                    ".collect..",
+                    List.of(JDK, "com.sun.management", ".boot", ".counts", ".heap", ".library..", ".sites")),
             entry(".contact", List.of(JDK)),
             entry(".counts", List.of(JDK)),
             entry(".determinism", List.of(JDK, UNSAFE, ASM, ".library")),
             entry(".flags", List.of(JDK, ".library")),
             entry(".heap", List.of(JDK, "com.sun.management", UNSAFE, ASM, ".boot", ".counts", ".library")),
-            entry(".instrument", List.of(JDK, ASM, ".contact", ".counts", ".library..", ".sites")),
+            entry(".instrument..", List.of(JDK, ASM, ".contact", ".counts", ".library..", ".sites")),
             entry(".library", List.of(JDK, ASM)),
             entry(".library.handler", List.of(JDK, ASM, ".library")),
             entry(".library.request", List.of(JDK, UNSAFE, ASM, ".library")),
-            entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".instrument", ".library..", ".sites")),
-            entry(".probe", List.of(JDK, ".instrument", ".probe..", ".sites")),
+            entry(".metrics", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".instrument..", ".library..", ".sites")),
+            entry(".options", List.of(JDK, UNSAFE, ".collect..", ".instrument..", ".library..", ".metrics", ".sites")),
+            entry(".probe", List.of(JDK, ".instrument.metric", ".probe..", ".sites")),
             entry(".probe.io", PROBES),
             entry(
                     ".probe.sql",
                     Stream.concat(PROBES.stream(), Stream.of(".counts")).toList()),
             entry(".probe.threads", PROBES),
             entry(".probe.vm", PROBES),
-            entry(".sites", List.of(JDK)));
+            entry(".runtime", WIRING),
+            entry(".sites", List.of(JDK)),
+            entry(".startup", WIRING));
 
     private static final JavaClasses MAIN =
             new ClassFileImporter(List.of(new ImportOption.DoNotIncludeTests())).importPackages(ROOT);
@@ -95,9 +109,10 @@ class LayersTest {
 
     @Test
     void everyPackageHasARule() {
-        assertThat(MAIN.stream().map(JavaClass::getPackageName).distinct())
-                .containsExactlyInAnyOrderElementsOf(
-                        packages().map(LayersTest::qualified).toList());
+        classes()
+                .should()
+                .resideInAnyPackage(packages().map(LayersTest::qualified).toArray(String[]::new))
+                .check(MAIN);
     }
 
     @Test

@@ -12,7 +12,7 @@ public final class PostageAgentOverhead {
         PostageThreads.silence();
         PostageThread state = PostageThreads.current();
         if (outermost(state)) {
-            state.owner.agentBytes -= PostageThreads.hooks.allocated();
+            state.primaryCounters.agentBytes -= PostageThreads.hooks.allocated();
         }
     }
 
@@ -20,7 +20,7 @@ public final class PostageAgentOverhead {
     public static void unmutes() {
         PostageThread state = PostageThreads.current();
         if (outermost(state)) {
-            state.owner.agentBytes += PostageThreads.hooks.allocated();
+            state.primaryCounters.agentBytes += PostageThreads.hooks.allocated();
         }
         PostageThreads.endSilence();
     }
@@ -29,6 +29,6 @@ public final class PostageAgentOverhead {
      * Whether this method is the only reason why the thread is muted. Otherwise its bytes belong to the enclosing one.
      */
     private static boolean outermost(PostageThread state) {
-        return state.silenced && state.silences == 1;
+        return state.inUncountedMethod && state.uncountedMethodDepth == 1;
     }
 }

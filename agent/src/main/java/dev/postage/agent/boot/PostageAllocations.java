@@ -90,7 +90,7 @@ public final class PostageAllocations {
         if (made == null || counts[0] == 0) {
             return;
         }
-        PostagePathTracker paths = PostageThreads.current().paths;
+        PostagePathTracker paths = PostageThreads.current().pathTracker;
         if (paths == null) {
             return;
         }

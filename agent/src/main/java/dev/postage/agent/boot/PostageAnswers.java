@@ -40,8 +40,8 @@ public final class PostageAnswers {
                 PostageRequest request = PostageRequests.owners.find(command);
                 if (request != null) {
                     PostageWaiter sender = new PostageWaiter(request, PostageOrigin.take(request, command));
-                    sender.next = state.senders;
-                    state.senders = sender;
+                    sender.next = state.waitingSenders;
+                    state.waitingSenders = sender;
                 }
             } finally {
                 PostageThreads.unmute(muted);
@@ -53,14 +53,14 @@ public final class PostageAnswers {
     public static void sent() {
         PostageThread state = following();
         if (state != null) {
-            state.senders = null;
+            state.waitingSenders = null;
         }
     }
 
     /** The current thread is about to write to a connection that the program has opened. */
     static void expects(PostageSocket socket) {
         PostageThread state = following();
-        if (state == null || (state.request() == null && state.senders == null)) {
+        if (state == null || (state.request() == null && state.waitingSenders == null)) {
             return;
         }
         PostageThread muted = PostageThreads.mute();
@@ -69,8 +69,8 @@ public final class PostageAnswers {
             if (request != null) {
                 add(socket, request, PostageOrigin.of(state));
             }
-            for (; state.senders != null; state.senders = state.senders.next) {
-                add(socket, state.senders.request, state.senders.origin);
+            for (; state.waitingSenders != null; state.waitingSenders = state.waitingSenders.next) {
+                add(socket, state.waitingSenders.request, state.waitingSenders.origin);
             }
         } finally {
             PostageThreads.unmute(muted);
@@ -138,13 +138,13 @@ public final class PostageAnswers {
             return false;
         }
         try {
-            if (state.paths == null) {
+            if (state.pathTracker == null) {
                 PostageCounters.page(classNumber)[ROUND_TRIPS_SLOT]++;
             } else {
                 if (waiter.origin != null) {
-                    waiter.origin.enter(state.paths);
+                    waiter.origin.enter(state.pathTracker);
                 }
-                state.paths.callee(classNumber, METHOD_SLOT, ROUND_TRIPS_SLOT).counts[ROUND_TRIPS_SLOT]++;
+                state.pathTracker.callee(classNumber, METHOD_SLOT, ROUND_TRIPS_SLOT).counts[ROUND_TRIPS_SLOT]++;
             }
             PostageExchanges.record(socket.peerItem, 0, (System.nanoTime() - waiter.sinceNs) / 1_000);
         } finally {

@@ -52,7 +52,7 @@ public final class PostageBuffers {
         if (available > free.length / 3) {
             state.ownBuffer = take(state);
             state.buffer = state.ownBuffer;
-            state.buffering = state.buffer == null ? null : state.thread;
+            state.bufferedThread = state.buffer == null ? null : state.thread;
         }
     }
 
@@ -94,7 +94,7 @@ public final class PostageBuffers {
     /** Takes back the buffer of a thread that has ended, once its counts have been read for the last time. */
     public static void takeBack(PostageThread state) {
         long[] buffer = state.ownBuffer;
-        state.buffering = null;
+        state.bufferedThread = null;
         state.ownBuffer = null;
         for (int place = next(buffer, 0); place < LENGTH; place = next(buffer, place)) {
             buffer[place] = 0;

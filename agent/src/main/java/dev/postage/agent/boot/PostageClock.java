@@ -74,15 +74,15 @@ public final class PostageClock {
 
     /** A delivery begins on the thread. */
     static void delivery(PostageThread state) {
-        state.waited /= 2;
-        state.idled = 0;
-        if (state.looks > 0) {
+        state.pendingWaitNs /= 2;
+        state.timedOutWaitNs = 0;
+        if (state.clockReadsInDelivery > 0) {
             add(DELIVERY);
             PostageDate.awaitNextMillisecond();
         }
-        state.looks = 0;
+        state.clockReadsInDelivery = 0;
         catchUp(shared ? excused : LONG);
-        state.behind = real() - WORK.now;
+        state.clockLagNs = real() - WORK.now;
     }
 
     /** The first delivery of all has ended. */
@@ -119,35 +119,35 @@ public final class PostageClock {
     static long look() {
         PostageThread counting = PostageThreads.current();
         PostageThread state = counting.primary();
-        if (!state.delivers) {
+        if (!state.hasDelivered) {
             shared |= !PostageDate.starts();
-            state.seen = real();
-            return state.seen;
+            state.lastStartupClockNs = real();
+            return state.lastStartupClockNs;
         }
         // the agent's own reads must not advance the clock, since their number varies
-        if (counting == state || counting.silenced) {
+        if (counting == state || counting.inUncountedMethod) {
             look(state);
         }
         long now = WORK.now;
-        return now > state.seen ? now : state.seen;
+        return now > state.lastStartupClockNs ? now : state.lastStartupClockNs;
     }
 
     private static void look(PostageThread state) {
         add(LOOK);
-        state.looks++;
+        state.clockReadsInDelivery++;
         long behind = real() - WORK.now;
-        if (behind < state.behind || state.looks == LOOKS) {
+        if (behind < state.clockLagNs || state.clockReadsInDelivery == LOOKS) {
             // a pause has reduced the lag, or busy-waiting begins, whose deadline the time before must not bring closer
-            state.behind = behind;
+            state.clockLagNs = behind;
         }
         if (behind < -AHEAD) {
             sleep(-behind);
-        } else if (state.looks > LOOKS) {
-            atLeast(WORK.now + behind - state.behind);
-        } else if (behind - state.behind >= (PostageDeliveries.deliveries == 0 ? LONG : SECOND)) {
+        } else if (state.clockReadsInDelivery > LOOKS) {
+            atLeast(WORK.now + behind - state.clockLagNs);
+        } else if (behind - state.clockLagNs >= (PostageDeliveries.deliveries == 0 ? LONG : SECOND)) {
             // a delivery that works until a time has come
-            catchUp(state.behind);
-            state.behind = real() - WORK.now;
+            catchUp(state.clockLagNs);
+            state.clockLagNs = real() - WORK.now;
         }
     }
 

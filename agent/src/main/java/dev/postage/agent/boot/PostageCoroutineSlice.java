@@ -22,11 +22,11 @@ final class PostageCoroutineSlice {
     Object completion;
 
     PostageCoroutineSlice(PostageThread state, PostageSuspendCall call) {
-        this.around = state.slice;
+        this.around = state.coroutineSlice;
         this.call = call;
         this.borrowedDepth = around == null ? 0 : around.borrowedDepth;
         this.insideDepth = state.insideDepth;
         this.deliveryDepth = state.deliveryDepth;
-        this.execution = state.execution;
+        this.execution = state.currentInvocation;
     }
 }

@@ -17,7 +17,7 @@ public final class PostageCoroutines {
         }
         PostageThread state = PostageThreads.current().primary();
         PostageSuspendCall call = currentCall(state);
-        boolean inside = state.insideDepth > (state.slice == null ? 0 : state.slice.borrowedDepth);
+        boolean inside = state.insideDepth > (state.coroutineSlice == null ? 0 : state.coroutineSlice.borrowedDepth);
         if (!inside && call == null) {
             return;
         }
@@ -43,7 +43,7 @@ public final class PostageCoroutines {
         if (slice.call != null && slice.call.classNumber == PostageSuspendCall.LAMBDA_TEST && slice.call.body == null) {
             slice.call.body = userClassName(continuation);
         }
-        state.slice = slice;
+        state.coroutineSlice = slice;
         if (entry != null && entry.inside) {
             slice.borrowedDepth = 0;
             PostageInside.setDepth(state, state.insideDepth + 1);
@@ -62,7 +62,7 @@ public final class PostageCoroutines {
             return;
         }
         PostageThread state = PostageThreads.current().primary();
-        PostageCoroutineSlice slice = state.slice;
+        PostageCoroutineSlice slice = state.coroutineSlice;
         if (slice != null) {
             PostageInside.setDepth(state, slice.insideDepth);
             leave(state, slice);
@@ -89,7 +89,7 @@ public final class PostageCoroutines {
         PostageThread state = PostageThreads.current().primary();
         PostageSuspendCall around = pending(currentCall(state));
         if (completion == null || isCallOf(around, classNumber, method)) {
-            state.slice = new PostageCoroutineSlice(state, around);
+            state.coroutineSlice = new PostageCoroutineSlice(state, around);
             return;
         }
         begin(
@@ -115,7 +115,7 @@ public final class PostageCoroutines {
 
     /** An exception leaves the method that calls test bodies, though not necessarily from that call. */
     public static void lambdaTestThrows() {
-        PostageCoroutineSlice slice = PostageThreads.current().primary().slice;
+        PostageCoroutineSlice slice = PostageThreads.current().primary().coroutineSlice;
         if (slice != null && slice.completion != null && slice.call.classNumber == PostageSuspendCall.LAMBDA_TEST) {
             callThrows();
         }
@@ -130,8 +130,8 @@ public final class PostageCoroutines {
     }
 
     private static void begin(PostageThread state, PostageSuspendCall call, Object completion) {
-        state.slice = new PostageCoroutineSlice(state, call);
-        state.slice.completion = completion;
+        state.coroutineSlice = new PostageCoroutineSlice(state, call);
+        state.coroutineSlice.completion = completion;
         // before the function runs, because another thread may complete it before this one has returned
         call.tailCaller = await(completion, call);
         if (call.delivery) {
@@ -152,7 +152,7 @@ public final class PostageCoroutines {
 
     private static void callEnds(boolean suspended, boolean thrown) {
         PostageThread state = PostageThreads.current().primary();
-        PostageCoroutineSlice slice = state.slice;
+        PostageCoroutineSlice slice = state.coroutineSlice;
         leave(state, slice);
         if (slice.completion != null && !suspended) {
             await(slice.completion, slice.call.tailCaller);
@@ -209,22 +209,24 @@ public final class PostageCoroutines {
         reenter(state, pending(call.around));
         if (call.delivery) {
             state.deliveryDepth++;
-            state.delivers = true;
+            state.hasDelivered = true;
         }
         PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call, call.delivery);
     }
 
     private static void leave(PostageThread state, PostageCoroutineSlice slice) {
         // not by state.execution, which stays as it is if the agent runs out of memory
-        for (PostageExecution open = state.execution; open != null && open != slice.execution; open = open.around) {
+        for (PostageExecution open = state.currentInvocation;
+                open != null && open != slice.execution;
+                open = open.around) {
             PostageDeliveries.leaves(state, false);
         }
         state.deliveryDepth = slice.deliveryDepth;
-        state.slice = slice.around;
+        state.coroutineSlice = slice.around;
     }
 
     private static PostageSuspendCall currentCall(PostageThread state) {
-        return state.slice == null ? null : state.slice.call;
+        return state.coroutineSlice == null ? null : state.coroutineSlice.call;
     }
 
     /** The innermost of the call and those around it that has not completed; a coroutine may outlive the call that launched it. */

@@ -12,7 +12,7 @@ public final class PostageCounters {
     public static boolean skipsSections;
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
-    private static final long BUFFERING = UNSAFE.objectFieldOffset(PostageThread.class, "buffering");
+    private static final long BUFFERED_THREAD = UNSAFE.objectFieldOffset(PostageThread.class, "bufferedThread");
     private static final long UNSIGNED = 0xFFFFFFFFL;
 
     private PostageCounters() {}
@@ -20,7 +20,7 @@ public final class PostageCounters {
     /** Returns the current thread's page for a class. */
     public static long[] page(int classNumber) {
         PostageThread state = PostageThreads.current();
-        long[] page = state.counts[classNumber];
+        long[] page = state.counterPages[classNumber];
         return page == null ? PostagePages.open(state, classNumber) : page;
     }
 
@@ -37,12 +37,12 @@ public final class PostageCounters {
         if (state.thread != Thread.currentThread()) {
             state = PostageThreads.current();
         }
-        long[] page = state.counts[classNumber];
+        long[] page = state.counterPages[classNumber];
         if (page == null) {
             page = PostagePages.open(state, classNumber);
         }
-        if (state.section != null && !state.section.hasEntered(classNumber, method)) {
-            state.section.enters(classNumber, page, method);
+        if (state.criticalSection != null && !state.criticalSection.hasEntered(classNumber, method)) {
+            state.criticalSection.enters(classNumber, page, method);
         }
         return page;
     }
@@ -54,8 +54,8 @@ public final class PostageCounters {
     public static long[] enterInline(int classNumber, int method) {
         Thread thread = Thread.currentThread();
         PostageThread state = PostageThreads.RECENT[PostageThreads.recentIndex(thread)];
-        long[] page = state.thread == thread ? state.counts[classNumber] : null;
-        if (page == null || (state.section != null && !state.section.hasEntered(classNumber, method))) {
+        long[] page = state.thread == thread ? state.counterPages[classNumber] : null;
+        if (page == null || (state.criticalSection != null && !state.criticalSection.hasEntered(classNumber, method))) {
             page = enter(classNumber, method);
         }
         if (PostageHotSlots.on) {
@@ -77,7 +77,7 @@ public final class PostageCounters {
             Thread thread = Thread.currentThread();
             int id = (int) UNSAFE.getLong(thread, PostageThreadTable.THREAD_ID);
             PostageThread state = PostageThreads.RECENT[id & PostageThreads.RECENT.length - 1];
-            if (UNSAFE.getReference(state, BUFFERING) == thread) {
+            if (UNSAFE.getReference(state, BUFFERED_THREAD) == thread) {
                 long[] buffer = state.buffer;
                 UNSAFE.putLong(
                         buffer, PostageBuffers.base + (long) Long.BYTES * (place >> PostageBuffers.BLOCK_BITS), 1);

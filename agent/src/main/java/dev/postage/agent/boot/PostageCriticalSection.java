@@ -51,10 +51,10 @@ final class PostageCriticalSection {
         generation += 0x9E3779B97F4A7C15L;
         pendingBefore = pending & 0xFFFFFFFFL;
         sheet = state.sheet;
-        paths = state.paths;
-        execution = state.execution;
+        paths = state.pathTracker;
+        execution = state.currentInvocation;
         meter.watch(page, method);
-        state.section = this;
+        state.criticalSection = this;
     }
 
     /** Whether the method at this slot of a class's page is known to need no call of {@link #enters}. */
@@ -74,7 +74,7 @@ final class PostageCriticalSection {
 
     /** The thread enters the call path with these counters. */
     void entersPath(long[] counters) {
-        if (state.paths == paths) {
+        if (state.pathTracker == paths) {
             meter.watch(counters, 1);
         }
     }
@@ -104,7 +104,7 @@ final class PostageCriticalSection {
         if (matches(other) && --holds == 0) {
             long instructions = meter.stop() + (pending & 0xFFFFFFFFL) - pendingBefore;
             // the counters of a test or request that has ended may be another thread's by now
-            if (state.execution == execution && instructions > 0) {
+            if (state.currentInvocation == execution && instructions > 0) {
                 page[slot] += instructions;
             }
             end();
@@ -118,7 +118,7 @@ final class PostageCriticalSection {
     /** Stops following the lock, without counting anything more. */
     void end() {
         meter.stop();
-        state.section = null;
+        state.criticalSection = null;
         page = null;
         sheet = null;
         paths = null;

@@ -117,7 +117,7 @@ public final class PostageDate {
         // elapsed time moves on as it does when the fixed date is read
         PostageClock.look();
         long nowMs = System.currentTimeMillis();
-        if (PostageThreads.current().primary().delivers) {
+        if (PostageThreads.current().primary().hasDelivered) {
             lastReadMs = nowMs;
         }
         return nowMs;
@@ -126,31 +126,31 @@ public final class PostageDate {
     /** The current thread's fixed date, in nanoseconds since 1970. */
     private static long fixedDate() {
         PostageThread state = PostageThreads.current().primary();
-        if (state.asksPassing) {
+        if (state.readsDateForTimer) {
             return START + PostageClock.real();
         }
         if (!starts()) {
             long own = PostageClock.look();
-            return base + (state.asksForDeadline ? PostageClock.real() : own);
+            return base + (state.readsDateForDeadline ? PostageClock.real() : own);
         }
-        if (PostageClock.real() - state.started >= LONGEST_START) {
+        if (PostageClock.real() - state.startupDateAdvanceNs >= LONGEST_START) {
             catchUp(state);
         }
         goOn(state, LOOK);
-        return START + state.started;
+        return START + state.startupDateAdvanceNs;
     }
 
     /** Advances a thread's date during startup. */
     static void goOn(PostageThread state, long nanoseconds) {
-        state.started += nanoseconds;
-        if (state.started > latest) {
-            latest = state.started;
+        state.startupDateAdvanceNs += nanoseconds;
+        if (state.startupDateAdvanceNs > latest) {
+            latest = state.startupDateAdvanceNs;
         }
     }
 
     /** Advances a thread's date during startup towards real elapsed time, by whole seconds. */
     static void catchUp(PostageThread state) {
-        long behind = PostageClock.real() - state.started;
+        long behind = PostageClock.real() - state.startupDateAdvanceNs;
         if (behind >= PostageClock.SECOND) {
             goOn(state, behind / PostageClock.SECOND * PostageClock.SECOND);
         }
@@ -177,7 +177,7 @@ public final class PostageDate {
 
     /** The current thread is about to read the date for a timer, which serves all threads. */
     public static void asksPassing() {
-        PostageThreads.current().primary().asksPassing = true;
+        PostageThreads.current().primary().readsDateForTimer = true;
     }
 
     /**
@@ -185,13 +185,13 @@ public final class PostageDate {
      * by its own lagging one, the deadline would have passed already.
      */
     public static void asksForDeadline() {
-        PostageThreads.current().primary().asksForDeadline = true;
+        PostageThreads.current().primary().readsDateForDeadline = true;
     }
 
     /** The current thread has finished reading the date for a timer or a deadline. */
     public static void asked() {
         PostageThread state = PostageThreads.current().primary();
-        state.asksPassing = false;
-        state.asksForDeadline = false;
+        state.readsDateForTimer = false;
+        state.readsDateForDeadline = false;
     }
 }

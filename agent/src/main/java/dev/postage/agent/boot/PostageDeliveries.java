@@ -61,7 +61,7 @@ public final class PostageDeliveries {
      */
     public static void begins(int classNumber, int method) {
         PostageThread state = PostageInside.here();
-        if (!started || state.owner != null) {
+        if (!started || state.primaryCounters != null) {
             return;
         }
         startsOn(state);
@@ -71,7 +71,7 @@ public final class PostageDeliveries {
     /** A delivery starts on the current thread, unless it is in one already. */
     static void startsOn(PostageThread state) {
         if (state.deliveryDepth++ == 0) {
-            state.delivers = true;
+            state.hasDelivered = true;
             PostageSharedLocks.messageBegins(state);
             if (!begun) {
                 begin();
@@ -90,7 +90,7 @@ public final class PostageDeliveries {
     public static void ends(boolean thrown) {
         PostageThread state = PostageInside.here();
         // 0 for a thread that was inside already when counting began
-        if (state.owner != null || state.deliveryDepth == 0) {
+        if (state.primaryCounters != null || state.deliveryDepth == 0) {
             return;
         }
         leaves(state, thrown);
@@ -106,7 +106,7 @@ public final class PostageDeliveries {
      */
     public static void testBegins(Object self, int classNumber, int method) {
         PostageThread state = PostageInside.here();
-        if (started && state.owner == null) {
+        if (started && state.primaryCounters == null) {
             enters(state, classNumber, method, self, null, false);
         }
     }
@@ -114,7 +114,7 @@ public final class PostageDeliveries {
     /** Called on entry to a method that is a test only if its receiver says so. */
     public static void generatedTestBegins(Object self, int classNumber, int method) {
         PostageThread state = PostageInside.here();
-        if (started && apart && state.owner == null) {
+        if (started && apart && state.primaryCounters == null) {
             PostageSharedLocks.messageBegins(state);
             PostageThread muted = PostageThreads.mute();
             try {
@@ -138,13 +138,13 @@ public final class PostageDeliveries {
     /** Called when a test returns or throws. */
     public static void testEnds(boolean thrown) {
         PostageThread state = PostageInside.here();
-        PostageExecution test = state.primary().execution;
-        if (state.owner != null && test != null && test.overflowed) {
+        PostageExecution test = state.primary().currentInvocation;
+        if (state.primaryCounters != null && test != null && test.overflowed) {
             // the stack was too full for the call that should have ended the muting
-            state = state.owner;
+            state = state.primaryCounters;
             PostageThreads.resume(state);
         }
-        if (state.owner == null) {
+        if (state.primaryCounters == null) {
             leaves(state, thrown);
         }
     }
@@ -180,7 +180,7 @@ public final class PostageDeliveries {
     }
 
     static void leaves(PostageThread state, boolean thrown) {
-        if (state.execution != null) {
+        if (state.currentInvocation != null) {
             PostageThread muted = PostageThreads.mute();
             try {
                 PostageThreads.hooks.leaves(state, thrown);

@@ -23,12 +23,12 @@ public final class PostageEndedThreads {
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();
-            state.endedBytes = bytes;
+            state.bytesAtEnd = bytes;
             state.ended = true;
             if (first == null) {
                 first = state;
             } else {
-                newest.next = state;
+                newest.nextEnded = state;
             }
             newest = state;
         } finally {
@@ -57,9 +57,9 @@ public final class PostageEndedThreads {
         try {
             PostageLock.TABLES.acquire();
             PostageThread added = first;
-            first = added.next;
+            first = added.nextEnded;
             // otherwise an entry in the old generation would keep its successors alive
-            added.next = null;
+            added.nextEnded = null;
         } finally {
             if (PostageLock.TABLES.holder == self) {
                 PostageLock.TABLES.holder = null;
@@ -86,7 +86,7 @@ public final class PostageEndedThreads {
      */
     static int copy(PostageThread[] into, int before) {
         int number = before;
-        for (PostageThread state = first; state != null; state = state.next) {
+        for (PostageThread state = first; state != null; state = state.nextEnded) {
             number = PostageThreadTable.append(state, into, number);
         }
         return number;

@@ -75,7 +75,7 @@ public final class PostageExchanges {
 
     /** These items belong to no method, so call trees do without them. */
     static void record(int item, int slot, long amount) {
-        if (item >= 0 && amount > 0 && !PostageTree.on && PostageThreads.current().owner == null) {
+        if (item >= 0 && amount > 0 && !PostageTree.on && PostageThreads.current().primaryCounters == null) {
             PostageCounters.page(item)[slot] += amount;
         }
     }

@@ -41,8 +41,8 @@ public final class PostageHandlers {
     /** A thread that a handler has started, as on a new connection, may go on to receive messages of its own. */
     private static boolean isFree(PostageThread state) {
         PostageSlice slice = state.requestSlice;
-        return state.execution == null
-                || (state.execution == slice
+        return state.currentInvocation == null
+                || (state.currentInvocation == slice
                         && slice.test == null
                         && (slice.disowned
                                 || (slice.wholeThread && slice.request.guessed && slice.request.isFinished())));

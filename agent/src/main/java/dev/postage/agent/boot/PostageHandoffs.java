@@ -125,7 +125,7 @@ public final class PostageHandoffs {
 
     /** A method begins that may be the body of a task. If the task is being submitted, its own submissions are new ones. */
     static void runs(Object task) {
-        PostageHandoffs state = PostageThreads.current().primary().handoffs;
+        PostageHandoffs state = PostageThreads.current().primary().handoffTracker;
         if (state == null) {
             return;
         }
@@ -156,15 +156,15 @@ public final class PostageHandoffs {
 
     private static PostageHandoffs ofThread() {
         PostageThread thread = PostageThreads.current().primary();
-        if (thread.handoffs == null) {
+        if (thread.handoffTracker == null) {
             // muted, so that the bytes count as the agent's
             PostageThread muted = PostageThreads.mute();
             try {
-                thread.handoffs = new PostageHandoffs();
+                thread.handoffTracker = new PostageHandoffs();
             } finally {
                 PostageThreads.unmute(muted);
             }
         }
-        return thread.handoffs;
+        return thread.handoffTracker;
     }
 }

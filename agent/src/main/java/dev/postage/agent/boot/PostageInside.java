@@ -40,15 +40,15 @@ public final class PostageInside {
         if (!on) {
             return state;
         }
-        PostageThread apart = state.scratch == null ? PostagePages.scratch(state) : state.scratch;
-        apart.silences = 1;
-        apart.silenced = true;
+        PostageThread apart = state.scratchCounters == null ? PostagePages.scratch(state) : state.scratchCounters;
+        apart.uncountedMethodDepth = 1;
+        apart.inUncountedMethod = true;
         return apart;
     }
 
     /** Returns the current thread's primary counters, unless the agent is at work on it; then its scratch counters. */
     static PostageThread here() {
         PostageThread state = PostageThreads.current();
-        return on && state.silenced ? state.owner : state;
+        return on && state.inUncountedMethod ? state.primaryCounters : state;
     }
 }

@@ -46,11 +46,11 @@ public final class PostageInvocations {
     /** Called on entry to a method that could not be instrumented. */
     public static void runsUncounted(String name) {
         PostageThread state = PostageThreads.current();
-        if (PostageRequests.serving && state.owner == null && state.request() == null) {
+        if (PostageRequests.serving && state.primaryCounters == null && state.request() == null) {
             uncountedInBackground = name;
             uncountedBackgroundRuns++;
         }
-        PostageExecution each = state.execution;
+        PostageExecution each = state.currentInvocation;
         for (; each != null && each.oneTimeDepth == 0; each = each.around) {
             each.uncounted = name;
         }
@@ -59,7 +59,7 @@ public final class PostageInvocations {
     /** The innermost invocation that has counters of its own; null if there is none or the thread is muted. */
     private static PostageExecution counting(PostageThread state) {
         // scratch counters have no invocation
-        PostageExecution execution = state.execution;
+        PostageExecution execution = state.currentInvocation;
         while (execution != null && execution.sheet == null) {
             execution = execution.around;
         }
@@ -68,7 +68,7 @@ public final class PostageInvocations {
 
     /** The test that has just begun was called with this argument. */
     public static void argument(long value) {
-        PostageExecution execution = PostageInside.here().execution;
+        PostageExecution execution = PostageInside.here().currentInvocation;
         if (execution != null) {
             long mixed = (execution.arguments + value + 1) * DIGEST_MULTIPLIER;
             execution.arguments = (int) (mixed >>> Integer.SIZE);
@@ -108,11 +108,11 @@ public final class PostageInvocations {
      */
     public static void unwinds(Throwable thrown) {
         PostageThread state = PostageThreads.current().primary();
-        if (state.execution != null) {
-            state.execution.lastThrown = thrown.getClass();
+        if (state.currentInvocation != null) {
+            state.currentInvocation.lastThrown = thrown.getClass();
         }
         if (thrown instanceof StackOverflowError) {
-            for (PostageExecution each = state.execution; each != null; each = each.around) {
+            for (PostageExecution each = state.currentInvocation; each != null; each = each.around) {
                 each.overflowed = true;
             }
         }

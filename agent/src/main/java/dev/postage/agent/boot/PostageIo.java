@@ -65,12 +65,12 @@ public final class PostageIo {
 
     /** The current thread is about to transfer from a file to a channel. The JDK does that natively to files, pipes and sockets. */
     public static void transfersTo(Object channel, boolean file) {
-        state().transferTarget = channel != null && channel.getClass() == pipeSink ? NEITHER : kind(!file);
+        state().transferTargetKind = channel != null && channel.getClass() == pipeSink ? NEITHER : kind(!file);
     }
 
     /** The kind of channel that the current thread last passed to {@link #transfersTo}. */
     public static int transferTarget() {
-        return state().transferTarget;
+        return state().transferTargetKind;
     }
 
     /** The size in bytes that a {@code UnixFileAttributes} holds. */

@@ -18,7 +18,7 @@ final class PostageItems {
             PostageCounters.page(item)[0]++;
             counts[slot]++;
         } else if (counts[0] != 0) {
-            PostageThreads.current().paths.leafCounters(counts, item)[1]++;
+            PostageThreads.current().pathTracker.leafCounters(counts, item)[1]++;
             counts[slot]++;
         }
     }

@@ -10,52 +10,21 @@ import jdk.internal.misc.Unsafe;
 public final class PostageLoaders {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final long VALUE = UNSAFE.objectFieldOffset(String.class, "value");
-    /** The boot classes that instrumented code outside the bootstrap loader refers to. */
-    private static final Class<?>[] COUNTERS = {
-        PostageCounters.class,
-        PostageAllocations.class,
-        PostageNatives.class,
-        PostageCopies.class,
-        PostageIntrinsics.class,
-        PostagePaths.class,
-        PostageThreads.class,
-        PostageThread.class,
-        PostageDeliveries.class,
-        PostageInvocations.class,
-        PostageInside.class,
-        PostageTasks.class,
-        PostageRequests.class,
-        PostageHandlers.class,
-        PostageHandoffs.class,
-        PostageTimeouts.class,
-        PostageEpollWaits.class,
-        PostageMethodCalls.class,
-        PostageCoroutines.class,
-        PostageClock.class,
-        PostageDate.class,
-        PostageWaits.class,
-        PostageContacts.class,
-        PostageThreadSeeds.class,
-        PostageAdders.class,
-        PostageIo.class,
-        PostageExchanges.class,
-        PostageSocketTable.class,
-        PostageSharedLocks.class,
-        PostageSql.class,
-        PostageMainLocals.class,
-        PostageLoaders.class
-    };
 
-    private static final byte[][] NAMES = names();
+    /** All boot classes, and the characters of their names. Both are set before any class is instrumented. */
+    private static Class<?>[] classes = {};
+
+    private static byte[][] names = {};
 
     private PostageLoaders() {}
 
-    private static byte[][] names() {
-        byte[][] names = new byte[COUNTERS.length][];
+    /** Sets the classes to answer for. Called once, by the thread that starts the agent. */
+    public static void register(Class<?>[] bootClasses) {
+        classes = bootClasses;
+        names = new byte[classes.length][];
         for (int i = 0; i < names.length; i++) {
-            names[i] = characters(COUNTERS[i].getName());
+            names[i] = characters(classes[i].getName());
         }
-        return names;
     }
 
     private static byte[] characters(String text) {
@@ -72,9 +41,9 @@ public final class PostageLoaders {
             return null;
         }
         byte[] asked = characters(name);
-        for (int i = 0; i < NAMES.length; i++) {
-            if (same(asked, NAMES[i])) {
-                return COUNTERS[i];
+        for (int i = 0; i < names.length; i++) {
+            if (same(asked, names[i])) {
+                return classes[i];
             }
         }
         return null;
@@ -82,8 +51,8 @@ public final class PostageLoaders {
 
     /** Returns the class if it is one of the boot classes, or else null. */
     public static Class<?> counters(Class<?> asked) {
-        for (int i = 0; i < COUNTERS.length; i++) {
-            if (COUNTERS[i] == asked) {
+        for (int i = 0; i < classes.length; i++) {
+            if (classes[i] == asked) {
                 return asked;
             }
         }

@@ -139,7 +139,7 @@ public final class PostageMethodCalls {
             return null;
         }
         PostageThread thread = PostageThreads.current();
-        if (thread.owner != null) {
+        if (thread.primaryCounters != null) {
             return null;
         }
         PostageMethodCalls calls = thread.methodCalls;

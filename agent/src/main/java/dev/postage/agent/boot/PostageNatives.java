@@ -90,24 +90,24 @@ public final class PostageNatives {
 
     /** The thread is about to call {@code hashCode} or {@code clone}, which are native unless they are overridden. */
     public static void dispatching() {
-        PostageThreads.known().reachedNative = true;
+        PostageThreads.known().reachedNativeMethod = true;
     }
 
     /** An override of one of these methods returns. */
     public static void overridden() {
-        PostageThreads.known().reachedNative = false;
+        PostageThreads.known().reachedNativeMethod = false;
     }
 
     /** Counts the call that {@link #dispatching} announced, unless an override has handled it. */
     public static void dispatched(long[] counts, int slot) {
-        if (PostageThreads.known().reachedNative) {
+        if (PostageThreads.known().reachedNativeMethod) {
             counts[slot]++;
         }
     }
 
     /** The same in a JVM with buffers. */
     public static void dispatched(int classNumber, int slot) {
-        PostageCounters.add(PostageThreads.known().reachedNative ? 1 : 0, classNumber, slot);
+        PostageCounters.add(PostageThreads.known().reachedNativeMethod ? 1 : 0, classNumber, slot);
     }
 
     /** Notes that a method handle is being created for this {@code MemberName}. */

@@ -29,12 +29,14 @@ final class PostageOrigin {
 
     /** The position of a thread that works for a request; null unless call paths are recorded. */
     static PostageOrigin of(PostageThread state) {
-        return state.paths == null ? null : new PostageOrigin(state.paths.current, state.requestSlice.origin);
+        return state.pathTracker == null
+                ? null
+                : new PostageOrigin(state.pathTracker.current, state.requestSlice.origin);
     }
 
     /** The current thread hands a task over. It must be muted. */
     static void hands(PostageThread state, Object task) {
-        PostageRequest request = state.paths == null ? null : state.request();
+        PostageRequest request = state.pathTracker == null ? null : state.request();
         if (request != null) {
             PostageOrigin origin = of(state);
             origin.task = task;
@@ -48,8 +50,8 @@ final class PostageOrigin {
 
     /** The current thread begins a task. */
     static void begins(PostageThread state, Object task) {
-        PostageRequest request = state.paths == null ? null : state.request();
-        if (request != null && state.requestSlice.callDepth == state.callDepth) {
+        PostageRequest request = state.pathTracker == null ? null : state.request();
+        if (request != null && state.requestSlice.callDepth == state.trackedCallDepth) {
             state.requestSlice.origin = take(request, task);
         }
     }

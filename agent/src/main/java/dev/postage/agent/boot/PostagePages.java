@@ -68,15 +68,15 @@ public final class PostagePages {
 
     /** Enlarges a thread's array of pages if necessary, and returns whether it was. The caller holds the lock of the tables. */
     static boolean fit(PostageThread state) {
-        if (state.scratch != null) {
-            state.scratch.counts = scratchCounts;
+        if (state.scratchCounters != null) {
+            state.scratchCounters.counterPages = scratchCounts;
         }
         Thread self = Thread.currentThread();
         try {
             state.acquire();
-            boolean narrow = state.tree == null && state.counts.length < slots.length;
+            boolean narrow = state.callTree == null && state.counterPages.length < slots.length;
             if (narrow) {
-                state.counts = fitted(state.counts);
+                state.counterPages = fitted(state.counterPages);
             }
             return narrow;
         } finally {
@@ -92,14 +92,14 @@ public final class PostagePages {
         try {
             state.acquire();
             if (state.sheet == null) {
-                state.ownCounts = state.counts;
+                state.ownCounterPages = state.counterPages;
             } else {
-                state.sheet.pages = state.counts;
+                state.sheet.pages = state.counterPages;
             }
-            state.counts = fitted(sheet == null ? state.ownCounts : sheet.pages);
+            state.counterPages = fitted(sheet == null ? state.ownCounterPages : sheet.pages);
             state.sheet = sheet;
             state.buffer = sheet == null ? state.ownBuffer : sheet.buffer;
-            state.buffering = state.buffer == null ? null : state.thread;
+            state.bufferedThread = state.buffer == null ? null : state.thread;
         } finally {
             if (state.holder == self) {
                 state.holder = null;
@@ -116,7 +116,7 @@ public final class PostagePages {
         Thread self = Thread.currentThread();
         try {
             state.acquire();
-            return sheet == state.sheet ? state.counts : sheet == null ? state.ownCounts : sheet.pages;
+            return sheet == state.sheet ? state.counterPages : sheet == null ? state.ownCounterPages : sheet.pages;
         } finally {
             if (state.holder == self) {
                 state.holder = null;
@@ -132,7 +132,7 @@ public final class PostagePages {
             for (long bits = sheet.open[word]; bits != 0; bits >>>= 1, i++) {
                 for (int k = 0; (bits & 1) != 0 && k < sheet.pages[i].length; k++) {
                     if (sheet.pages[i][k] != 0) {
-                        long[] sum = state.counts[i] == null ? open(state, i) : state.counts[i];
+                        long[] sum = state.counterPages[i] == null ? open(state, i) : state.counterPages[i];
                         sum[k] += sheet.pages[i][k];
                         sheet.pages[i][k] = 0;
                     }
@@ -160,11 +160,11 @@ public final class PostagePages {
     /** Empty counters for a thread. */
     static PostageThread counters(Thread thread) {
         PostageThread state = new PostageThread(thread, new long[PostageTree.on ? 0 : slots.length][]);
-        state.agentBytes = PostageThreads.stateBytes + PostageLayout.arrayBytes(state.counts.length, 1);
+        state.agentBytes = PostageThreads.stateBytes + PostageLayout.arrayBytes(state.counterPages.length, 1);
         PostageBuffers.lend(state);
         if (PostageTree.on) {
-            state.tree = new PostageTree(state);
-            state.paths = new PostagePathTracker(state.tree);
+            state.callTree = new PostageTree(state);
+            state.pathTracker = new PostagePathTracker(state.callTree);
         }
         return state;
     }
@@ -174,9 +174,9 @@ public final class PostagePages {
         Thread self = Thread.currentThread();
         try {
             PostageLock.TABLES.acquire();
-            state.scratch = new PostageThread(state, scratchCounts);
+            state.scratchCounters = new PostageThread(state, scratchCounts);
             state.agentBytes += PostageThreads.stateBytes;
-            return state.scratch;
+            return state.scratchCounters;
         } finally {
             if (PostageLock.TABLES.holder == self) {
                 PostageLock.TABLES.holder = null;
@@ -207,7 +207,7 @@ public final class PostagePages {
         try {
             state.acquire();
             // under the lock, because another thread may be enlarging the array
-            state.counts[classNumber] = page;
+            state.counterPages[classNumber] = page;
         } finally {
             if (state.holder == self) {
                 state.holder = null;

@@ -23,7 +23,7 @@ public final class PostagePaths {
     @DontInline
     public static long[] enter(int classNumber, int method, int slots) {
         PostageThread state = PostageThreads.current();
-        PostagePathTracker paths = state.paths;
+        PostagePathTracker paths = state.pathTracker;
         if (paths == null) {
             return discarded(slots);
         }
@@ -32,8 +32,8 @@ public final class PostagePaths {
             callee = paths.callee(classNumber, method, slots);
         }
         paths.current = callee;
-        if (state.section != null) {
-            state.section.entersPath(callee.counts);
+        if (state.criticalSection != null) {
+            state.criticalSection.entersPath(callee.counts);
         }
         return callee.counts;
     }
@@ -69,7 +69,7 @@ public final class PostagePaths {
         if (counts[0] == 0) {
             return;
         }
-        PostagePathTracker paths = PostageThreads.current().paths;
+        PostagePathTracker paths = PostageThreads.current().pathTracker;
         if (paths == null) {
             return;
         }
@@ -84,7 +84,7 @@ public final class PostagePaths {
     /** Called when the method with these counters has caught an exception. */
     @DontInline
     public static void caught(long[] counts) {
-        PostagePathTracker paths = counts[0] == 0 ? null : PostageThreads.current().paths;
+        PostagePathTracker paths = counts[0] == 0 ? null : PostageThreads.current().pathTracker;
         if (paths != null && paths.current.counts != counts) {
             paths.caught(counts);
         }

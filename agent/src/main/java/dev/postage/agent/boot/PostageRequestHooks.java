@@ -16,7 +16,7 @@ public abstract class PostageRequestHooks {
     protected abstract void advances(PostageThread state, Object iterator);
 
     /**
-     * The thread works for a request until the method at its current {@link PostageThread#callDepth} ends.
+     * The thread works for a request until the method at its current {@link PostageThread#trackedCallDepth} ends.
      *
      * @param wholeThread whether the request has started this thread
      */

@@ -120,7 +120,7 @@ public final class PostageRequests {
         if (state == null) {
             return;
         }
-        state.callDepth++;
+        state.trackedCallDepth++;
         if (following && (owners.mayContain(callback) || testCallbacks.mayContain(callback))) {
             PostageThreads.silence();
             try {
@@ -138,10 +138,10 @@ public final class PostageRequests {
         if (state == null) {
             return;
         }
-        state.callDepth++;
+        state.trackedCallDepth++;
         // a virtual thread's run() is never called, so its first task stands for it
-        boolean first = !state.ranTask;
-        state.ranTask = true;
+        boolean first = !state.hasRunTask;
+        state.hasRunTask = true;
         if (following
                 && (first || tasks.mayContain(task) || testTasks.mayContain(task))
                 && !PostageVirtualThreads.isCarrier(state.thread)) {
@@ -163,7 +163,7 @@ public final class PostageRequests {
 
     private static PostageRequest submitter(PostageThread state, Object task, boolean forked) {
         PostageRequest current = owner(state);
-        if (current != null && task == state.handedTask) {
+        if (current != null && task == state.taskInHandover) {
             return tasksOf(current).take(task, current);
         }
         PostageRequest request = forked || mayRunQueue(state, state.request()) ? tasks.take(task, null) : null;
@@ -174,7 +174,7 @@ public final class PostageRequests {
     private static boolean mayRunQueue(PostageThread state, PostageRequest current) {
         return current == null
                 || current.guessed
-                || state.handing > 0
+                || state.handoverDepth > 0
                 || (state.requestSlice != null && state.requestSlice.wholeThread && current.isFinished());
     }
 
@@ -190,7 +190,7 @@ public final class PostageRequests {
         if (state == null) {
             return;
         }
-        if (state.requestSlice != null && state.requestSlice.callDepth == state.callDepth) {
+        if (state.requestSlice != null && state.requestSlice.callDepth == state.trackedCallDepth) {
             PostageThreads.silence();
             try {
                 hooks.pauses(state);
@@ -198,7 +198,7 @@ public final class PostageRequests {
                 PostageThreads.endSilence();
             }
         }
-        state.callDepth--;
+        state.trackedCallDepth--;
     }
 
     /** Has the current thread count for a request until {@link #endsVisit}. Returns false if that has failed. */
@@ -276,10 +276,10 @@ public final class PostageRequests {
     /** May be null: what a static initialiser starts is meant for everyone, and so is what goes on after a test. */
     private static PostageRequest ownerOfNewWork(PostageThread state) {
         PostageRequest owner = owner(state);
-        if (owner == null || state.execution.oneTimeDepth > 0 || owner.isExpired()) {
+        if (owner == null || state.currentInvocation.oneTimeDepth > 0 || owner.isExpired()) {
             return null;
         }
-        state.bytesUnknown = true;
+        state.allocatedBytesUnknown = true;
         if (owner instanceof PostageTest test) {
             test.handedOver = true;
             return test.isFinished() ? null : test;
@@ -290,6 +290,6 @@ public final class PostageRequests {
     /** The current thread's counters; null if it is muted or requests are not tracked. */
     static PostageThread counting() {
         PostageThread state = hooks == null ? null : PostageThreads.current();
-        return state == null || state.owner != null ? null : state;
+        return state == null || state.primaryCounters != null ? null : state;
     }
 }

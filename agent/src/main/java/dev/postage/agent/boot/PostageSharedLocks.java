@@ -42,23 +42,23 @@ public final class PostageSharedLocks {
     /** A task begins. It stands in for the message that has handed it over, which is not known on this thread. */
     static void taskBegins() {
         PostageThread state = PostageInside.here();
-        boolean inMessage = state.delivers
-                || state.execution != state.requestSlice
+        boolean inMessage = state.hasDelivered
+                || state.currentInvocation != state.requestSlice
                 || state.request() != null
-                || state.section != null;
-        if (!inMessage && state.owner == null && sawMessages()) {
+                || state.criticalSection != null;
+        if (!inMessage && state.primaryCounters == null && sawMessages()) {
             renew(state, PostageMessage.TASK_STEP);
         }
     }
 
     private static void renew(PostageThread state, int step) {
-        state.messageStep = step;
-        if (state.locks != null) {
-            state.locks.ownMessage.reset();
+        state.lastMessageStep = step;
+        if (state.sharedLocks != null) {
+            state.sharedLocks.ownMessage.reset();
         }
         // a lock around all messages, or one that is never released, must not hide the others
-        if (state.section != null && state.request() == null) {
-            state.section.end();
+        if (state.criticalSection != null && state.request() == null) {
+            state.criticalSection.end();
         }
     }
 
@@ -83,7 +83,7 @@ public final class PostageSharedLocks {
     /** The thread has left a {@code synchronized} block, or is about to leave such a method. */
     @DontInline
     public static void leavesMonitor(int pending) {
-        PostageCriticalSection section = PostageThreads.current().section;
+        PostageCriticalSection section = PostageThreads.current().criticalSection;
         if (section != null) {
             section.releases(null, pending);
         }
@@ -123,7 +123,7 @@ public final class PostageSharedLocks {
     @DontInline
     public static void tried(int acquired, Object lock) {
         try {
-            PostageCriticalSection section = PostageThreads.current().section;
+            PostageCriticalSection section = PostageThreads.current().criticalSection;
             if (acquired != 0 && section != null) {
                 section.takes(lock);
             }
@@ -135,7 +135,7 @@ public final class PostageSharedLocks {
     /** The thread is about to release such a lock. */
     @DontInline
     public static void unlocks(Object lock, int pending, long[] page, int method) {
-        PostageCriticalSection section = PostageThreads.current().section;
+        PostageCriticalSection section = PostageThreads.current().criticalSection;
         if (section != null) {
             // if a helper took the lock, its caller's instructions include those from before
             section.releases(lock, section.watches(page, method) ? pending : 0);
@@ -146,18 +146,18 @@ public final class PostageSharedLocks {
     private static PostageSharedLocks ofMessage() {
         // scratch counters never have a message
         PostageThread state = PostageThreads.current();
-        if (state.messageStep == 0 && state.request() == null) {
+        if (state.lastMessageStep == 0 && state.request() == null) {
             return null;
         }
-        if (state.locks == null) {
+        if (state.sharedLocks == null) {
             PostageThread muted = PostageThreads.mute();
             try {
-                state.locks = new PostageSharedLocks(state);
+                state.sharedLocks = new PostageSharedLocks(state);
             } finally {
                 PostageThreads.unmute(muted);
             }
         }
-        return state.locks;
+        return state.sharedLocks;
     }
 
     private void takes(Object lock, boolean monitor, int pending, long[] page, int method, int slot) {
@@ -168,10 +168,10 @@ public final class PostageSharedLocks {
             known.takenBy = message.number;
             page[slot]++;
         }
-        if (state.section != null && section.message != message.number) {
+        if (state.criticalSection != null && section.message != message.number) {
             section.end();
         }
-        if (state.section != null) {
+        if (state.criticalSection != null) {
             section.takes(monitor ? null : lock);
         } else if (shared && !PostageCounters.skipsSections) {
             section.message = message.number;
@@ -197,7 +197,7 @@ public final class PostageSharedLocks {
         PostageRequest request = state.request();
         PostageMessage message = request == null ? ownMessage : request.message;
         if (message.number == 0) {
-            message.begin(request == null ? state.messageStep : PostageMessage.STEP);
+            message.begin(request == null ? state.lastMessageStep : PostageMessage.STEP);
         }
         return message;
     }

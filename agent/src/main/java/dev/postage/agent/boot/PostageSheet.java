@@ -6,7 +6,7 @@ package dev.postage.agent.boot;
  */
 public final class PostageSheet {
 
-    /** The pages by class number. While a thread counts here, {@link PostageThread#counts} may be a more recent copy. */
+    /** The pages by class number. While a thread counts here, {@link PostageThread#counterPages} may be a more recent copy. */
     public long[][] pages = {};
 
     /** One bit for each class number that has a page. */

@@ -8,7 +8,7 @@ public final class PostageSlice extends PostageExecution {
     /** The slice that this one interrupts, or null. */
     public final PostageSlice interrupted;
 
-    /** The {@link PostageThread#callDepth} of the task or callback with which it ends, if any. */
+    /** The {@link PostageThread#trackedCallDepth} of the task or callback with which it ends, if any. */
     public int callDepth = Integer.MIN_VALUE;
 
     /** The handler with whose call it ends, or null; and how many further calls of that are on the stack. */
@@ -46,26 +46,26 @@ public final class PostageSlice extends PostageExecution {
 
     /** @param point the listener that is being called, or null */
     public PostageSlice(PostageThread state, PostageRequest request, Object point) {
-        super(point, state.execution);
+        super(point, state.currentInvocation);
         this.request = request;
         this.test = request instanceof PostageTest run ? run : null;
         this.interrupted = state.requestSlice;
-        this.outerPaths = state.paths;
-        this.handing = state.handing;
-        this.handedTask = state.handedTask;
+        this.outerPaths = state.pathTracker;
+        this.handing = state.handoverDepth;
+        this.handedTask = state.taskInHandover;
     }
 
     /** Makes this the current thread's innermost slice. The thread must be muted. */
     public void begin(PostageThread state) {
-        if (state.tree != null) {
+        if (state.callTree != null) {
             // a muted thread's allocations are the agent's already
             long agentBytes = state.agentBytes;
             tree = new PostageTree(state);
             state.agentBytes = agentBytes;
-            state.paths = new PostagePathTracker(tree);
-            state.paths.beginsPoint(this);
+            state.pathTracker = new PostagePathTracker(tree);
+            state.pathTracker.beginsPoint(this);
         }
-        state.execution = this;
+        state.currentInvocation = this;
         state.requestSlice = this;
         request.changeOpenSlices(1);
         // an executor may run other requests' tasks while it accepts one
@@ -74,12 +74,12 @@ public final class PostageSlice extends PostageExecution {
 
     /** Undoes {@link #begin}. */
     public void end(PostageThread state) {
-        state.paths = outerPaths;
-        state.execution = around;
+        state.pathTracker = outerPaths;
+        state.currentInvocation = around;
         state.requestSlice = interrupted;
         request.changeOpenSlices(-1);
-        state.handing = handing;
-        state.handedTask = handedTask;
+        state.handoverDepth = handing;
+        state.taskInHandover = handedTask;
     }
 
     /** Whether this has turned out to be a background activity, which the request merely happened to start. */

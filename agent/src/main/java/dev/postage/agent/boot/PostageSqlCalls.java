@@ -117,7 +117,7 @@ final class PostageSqlCalls {
         return outermost == 0
                 && operation != PostageSql.ADD_BATCH
                 && operation != PostageSql.CLEAR_BATCH
-                && PostageThreads.current().owner == null;
+                && PostageThreads.current().primaryCounters == null;
     }
 
     private void beginOutermost(Object receiver, PostageStatement statement) {

@@ -37,11 +37,11 @@ public final class PostageTasks {
         if (state == null) {
             return;
         }
-        if (state.handing++ == 0) {
-            state.dispatching = false;
+        if (state.handoverDepth++ == 0) {
+            state.dispatchingCoroutine = false;
             leavesThread(state, task);
-        } else if (state.dispatched != null) {
-            leavesThread(state, state.dispatched);
+        } else if (state.dispatchedCoroutine != null) {
+            leavesThread(state, state.dispatchedCoroutine);
         }
     }
 
@@ -51,10 +51,10 @@ public final class PostageTasks {
      */
     public static void dispatches(Object coroutine) {
         PostageThread state = inside();
-        if (state != null && state.handing++ == 0) {
-            state.dispatching = true;
+        if (state != null && state.handoverDepth++ == 0) {
+            state.dispatchingCoroutine = true;
             // a coroutine belongs to the request that started it, not to one that wakes it
-            state.dispatched = PostageInside.on ? coroutine : null;
+            state.dispatchedCoroutine = PostageInside.on ? coroutine : null;
         }
     }
 
@@ -62,9 +62,9 @@ public final class PostageTasks {
     @DontInline
     public static void handed() {
         PostageThread state = inside();
-        if (state != null && state.handing > 0 && --state.handing == 0) {
-            if (PostageInside.on && state.handedTask != null && !follows) {
-                countUnfollowed(state.dispatching);
+        if (state != null && state.handoverDepth > 0 && --state.handoverDepth == 0) {
+            if (PostageInside.on && state.taskInHandover != null && !follows) {
+                countUnfollowed(state.dispatchingCoroutine);
             }
             reset(state);
         }
@@ -73,11 +73,11 @@ public final class PostageTasks {
     /** That call has thrown, as when an executor rejects the task. */
     public static void rejected() {
         PostageThread state = inside();
-        if (state != null && state.handing > 0 && --state.handing == 0) {
-            if (!PostageInside.on && state.handedTask != null) {
-                PostageRequests.rejected(state, state.handedTask);
-            } else if (follows && state.handedTask != null) {
-                take(state.handedTask);
+        if (state != null && state.handoverDepth > 0 && --state.handoverDepth == 0) {
+            if (!PostageInside.on && state.taskInHandover != null) {
+                PostageRequests.rejected(state, state.taskInHandover);
+            } else if (follows && state.taskInHandover != null) {
+                take(state.taskInHandover);
             }
             reset(state);
         }
@@ -97,7 +97,7 @@ public final class PostageTasks {
             return;
         }
         PostageThread state = PostageThreads.current().primary();
-        if (task == state.handedTask) {
+        if (task == state.taskInHandover) {
             // the executor runs it on the caller's thread, where it is counted and may hand over tasks of its own
             reset(state);
         }
@@ -105,8 +105,8 @@ public final class PostageTasks {
             return;
         }
         // a virtual thread's run() is never called, so its first task stands for it
-        boolean handedOver = number > 0 && (take(task) || (!state.ranTask && take(Thread.currentThread())));
-        state.ranTask = true;
+        boolean handedOver = number > 0 && (take(task) || (!state.hasRunTask && take(Thread.currentThread())));
+        state.hasRunTask = true;
         if (state.taskDepth > 0) {
             state.taskDepth++;
         } else if (handedOver && state.insideDepth == 0) {
@@ -135,9 +135,9 @@ public final class PostageTasks {
 
     /** Forgets the handover that the thread is in, if any. */
     static void reset(PostageThread state) {
-        state.handing = 0;
-        state.handedTask = null;
-        state.dispatched = null;
+        state.handoverDepth = 0;
+        state.taskInHandover = null;
+        state.dispatchedCoroutine = null;
     }
 
     /** The current thread's counters if it is in a request or test, or in code that {@code inside} counts; otherwise null. */
@@ -151,8 +151,8 @@ public final class PostageTasks {
     }
 
     private static void leavesThread(PostageThread state, Object task) {
-        state.dispatched = null;
-        state.handedTask = task;
+        state.dispatchedCoroutine = null;
+        state.taskInHandover = task;
         if (!PostageInside.on && task != null) {
             PostageRequests.hands(state, task);
         } else if (follows && task != null) {

@@ -18,7 +18,7 @@ public abstract class PostageTest extends PostageRequest {
 
     /** The test that a thread is working for; null if there is none, or if it is working for a request. */
     public static PostageTest of(PostageThread state) {
-        PostageExecution execution = state.execution;
+        PostageExecution execution = state.currentInvocation;
         while (execution != null && execution != state.requestSlice && execution.test == null) {
             execution = execution.around;
         }

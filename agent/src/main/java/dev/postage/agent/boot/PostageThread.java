@@ -7,56 +7,56 @@ package dev.postage.agent.boot;
  * <p>A thread has up to two instances: its primary counters, and scratch counters that absorb what it executes while it
  * is muted.
  *
- * <p>The lock guards the choice of {@link #counts}, because any thread that loads a class may have to enlarge that array.
+ * <p>The lock guards the choice of {@link #counterPages}, because any thread that loads a class may have to enlarge that array.
  */
 public final class PostageThread extends PostageLock {
     /** The thread that counts here; null only for the sentinel no thread owns. */
     public final Thread thread;
 
     /** The primary counters if these are scratch counters; otherwise null. */
-    public final PostageThread owner;
+    public final PostageThread primaryCounters;
 
     /** Counters by class number, then by slot within the class; a null page is all zeros. There is room for every class. */
-    public long[][] counts;
+    public long[][] counterPages;
 
     /** The {@linkplain PostageBuffers buffer} that goes with those pages, or null. */
     long[] buffer;
 
     /** The thread if it has a buffer, otherwise null; so one comparison checks both. */
-    Thread buffering;
+    Thread bufferedThread;
 
     /** The sheet whose pages those are; null if they are the thread's own. */
     public PostageSheet sheet;
 
     /** The thread's own pages while it counts on a sheet. */
-    long[][] ownCounts;
+    long[][] ownCounterPages;
 
     /** The buffer of its own pages, or null. */
     long[] ownBuffer;
 
     /** What it has counted in tests and listeners that have ended; null if there was none. */
-    public PostageSheet inPoints;
+    public PostageSheet endedInvocations;
 
     /** The innermost slice of a request that it is running, or null. */
     public PostageSlice requestSlice;
 
     /** Grows by one for each task, callback and hooked method on the stack. */
-    public int callDepth;
+    public int trackedCallDepth;
 
     /** The innermost hooked method that it is in, or null. Opaque to this package. */
     public Object hookedCall;
 
     /** Whether it has worked for a request, after which its counters no longer match the JVM's figure for its allocations. */
-    public boolean bytesUnknown;
+    public boolean allocatedBytesUnknown;
 
     /** The call tree; null if the agent does not count by path, and in scratch counters. */
-    public PostageTree tree;
+    public PostageTree callTree;
 
     /** The thread's position in that tree; null if there is no tree. */
-    public PostagePathTracker paths;
+    public PostagePathTracker pathTracker;
 
     /** Bytes that {@code ThreadMXBean} had attributed to the thread before counting began. */
-    public long allocatedBefore;
+    public long bytesBeforeCounting;
 
     /** Bytes that the agent itself allocated on this thread, for pages, instrumentation and snapshots. */
     public long agentBytes;
@@ -65,16 +65,16 @@ public final class PostageThread extends PostageLock {
     public boolean ended;
 
     /** The bytes that the JVM says an ended thread allocated, less the agent's own, as the counts file stores them. */
-    public long endedBytes;
+    public long bytesAtEnd;
 
     /** The thread's name in the counts file, which stays if it renames itself; null before the first snapshot. */
-    public String name;
+    public String reportedName;
 
     /** Whether the thread has ever entered a delivery point. */
-    public boolean delivers;
+    public boolean hasDelivered;
 
     /** The innermost running test or listener, if they are counted separately; otherwise null. */
-    public PostageExecution execution;
+    public PostageExecution currentInvocation;
 
     /** How many delivery points the thread is inside of. */
     int deliveryDepth;
@@ -83,45 +83,45 @@ public final class PostageThread extends PostageLock {
      * The last clock value that the thread read before its first delivery, in nanoseconds. Its time never goes back
      * from there.
      */
-    long seen;
+    long lastStartupClockNs;
 
     /** How far the thread's fixed date has advanced during startup, in nanoseconds. */
-    long started;
+    long startupDateAdvanceNs;
 
     /** Whether it is about to read the date for a timer, which needs time that really passes. */
-    boolean asksPassing;
+    boolean readsDateForTimer;
 
     /** Whether it is about to read the date for a deadline that another thread will wait for. */
-    boolean asksForDeadline;
+    boolean readsDateForDeadline;
 
     /** The timeout of the current wait, and its start in virtual and in real time; all in nanoseconds. */
-    long waitLimit;
+    long waitTimeoutNs;
 
-    long waitFrom;
-    long waitSince;
+    long waitStartVirtualNs;
+    long waitStartRealNs;
 
     /** The timeout last passed to {@code java.util.concurrent}, and the real time of that call; both in nanoseconds. */
-    long requestedWait;
+    long requestedTimeoutNs;
 
-    long requestedAt;
+    long timeoutRequestedAtNs;
 
     /** Nanoseconds of waiting not yet added to the clock. The amount is halved at each delivery. */
-    long waited;
+    long pendingWaitNs;
 
     /** Nanoseconds spent in waits that timed out, since the current delivery began. */
-    long idled;
+    long timedOutWaitNs;
 
     /** How often the thread has read the clock in the current delivery. */
-    int looks;
+    int clockReadsInDelivery;
 
     /** The clock's lag behind real time when the current delivery began, in nanoseconds. */
-    long behind;
+    long clockLagNs;
 
     /** A number derived from the thread's name and its order among threads of that name; 0 until it is needed. */
-    int nameNumber;
+    int nameSeed;
 
     /** How many thread-local variables it has made. */
-    int locals;
+    int threadLocalsCreated;
 
     /** How many methods named by {@code inside} are on the stack. */
     int insideDepth;
@@ -130,46 +130,46 @@ public final class PostageThread extends PostageLock {
     int taskDepth;
 
     /** How many calls that hand over a task are on the stack. */
-    int handing;
+    int handoverDepth;
 
     /** The task that those calls are passing to another thread, or null. */
-    Object handedTask;
+    Object taskInHandover;
 
     /** Whether the outermost of those calls dispatches a coroutine. */
-    boolean dispatching;
+    boolean dispatchingCoroutine;
 
     /** That coroutine, until it turns out to leave this thread; otherwise null. */
-    Object dispatched;
+    Object dispatchedCoroutine;
 
     /** Whether the thread has run a method that may be the body of a task. */
-    boolean ranTask;
+    boolean hasRunTask;
 
     /** The task that the thread is submitting, for the metric {@code handoffs}; null until it is needed. */
-    PostageHandoffs handoffs;
+    PostageHandoffs handoffTracker;
 
     /** The timed waits that the thread is in, for the metric {@code waits}; null until it is needed. */
-    PostageTimeouts timeouts;
+    PostageTimeouts timedWaits;
 
     /** The state of the metrics on shared locks; null until a message takes a lock. */
-    PostageSharedLocks locks;
+    PostageSharedLocks sharedLocks;
 
     /** The outermost shared lock that the thread holds, or null. */
-    PostageCriticalSection section;
+    PostageCriticalSection criticalSection;
 
     /** The {@link PostageMessage#STEP} of its latest delivery, test or task; 0 before the first. */
-    int messageStep;
+    int lastMessageStep;
 
     /** The innermost slice of a coroutine that the thread is running, or null. */
-    PostageCoroutineSlice slice;
+    PostageCoroutineSlice coroutineSlice;
 
     /** Whether the thread is reading, writing or closing a {@code java.nio.channels.Pipe}. */
     boolean inPipe;
 
     /** The requests whose commands the thread has taken from a queue, and is about to write; null if there are none. */
-    PostageWaiter senders;
+    PostageWaiter waitingSenders;
 
     /** What the thread's latest {@code FileChannel.transferTo} writes to: one of the kinds of {@link PostageIo}. */
-    int transferTarget;
+    int transferTargetKind;
 
     /** The test case whose body the thread is about to call, or null. */
     Object lambdaTestCase;
@@ -181,35 +181,35 @@ public final class PostageThread extends PostageLock {
     PostageSqlCalls sqlCalls;
 
     /** Whether no override has returned since the thread last called {@code hashCode} or {@code clone}. */
-    boolean reachedNative;
+    boolean reachedNativeMethod;
 
     /** How many uncounted methods are on the stack; kept in the scratch counters. */
-    int silences;
+    int uncountedMethodDepth;
 
     /** Whether the thread is muted because of such a method, rather than because the agent is at work. */
-    boolean silenced;
+    boolean inUncountedMethod;
 
     /** The thread's scratch counters, or null until they are needed. In scratch counters, this instance itself. */
-    PostageThread scratch;
+    PostageThread scratchCounters;
 
     /** The next entry in the queue of ended threads. */
-    PostageThread next;
+    PostageThread nextEnded;
 
     /** Creates primary counters. */
     PostageThread(Thread thread, long[][] counts) {
         this.thread = thread;
-        this.owner = null;
-        this.counts = counts;
+        this.primaryCounters = null;
+        this.counterPages = counts;
     }
 
     /** Creates scratch counters, which are never read. */
     PostageThread(PostageThread owner, long[][] counts) {
         this.thread = owner.thread;
-        this.owner = owner;
-        this.counts = counts;
-        this.scratch = this;
+        this.primaryCounters = owner;
+        this.counterPages = counts;
+        this.scratchCounters = this;
         this.buffer = PostageBuffers.scratch;
-        this.buffering = buffer == null ? null : thread;
+        this.bufferedThread = buffer == null ? null : thread;
     }
 
     /** The request that the thread is working for, or null. */
@@ -219,7 +219,7 @@ public final class PostageThread extends PostageLock {
 
     /** Returns the thread's primary counters. */
     PostageThread primary() {
-        return owner == null ? this : owner;
+        return primaryCounters == null ? this : primaryCounters;
     }
 
     /** Uses the thread's ID, because an identity hash code would shift those of the program's objects. */

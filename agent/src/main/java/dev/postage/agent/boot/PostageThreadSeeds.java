@@ -51,7 +51,7 @@ public final class PostageThreadSeeds {
             return given;
         }
         int sequence = state.thread == main ? 0 : numberOf(state) * SEQUENCE;
-        return first + STEP * (sequence + state.locals++);
+        return first + STEP * (sequence + state.threadLocalsCreated++);
     }
 
     /** Returns the current thread's {@code ThreadLocalRandom} seed. */
@@ -67,12 +67,12 @@ public final class PostageThreadSeeds {
     }
 
     private static int numberOf(PostageThread state) {
-        if (state.nameNumber == 0) {
+        if (state.nameSeed == 0) {
             int name = numberOf(state.thread);
             int number = name + PRIME * (next(name & ORDERS - 1) - 1);
-            state.nameNumber = number == 0 ? 1 : number;
+            state.nameSeed = number == 0 ? 1 : number;
         }
-        return state.nameNumber;
+        return state.nameSeed;
     }
 
     /** Numbers the threads whose names have this hash, from 1. */

@@ -74,7 +74,7 @@ final class PostageThreadTable {
 
     private static void put(PostageThread state) {
         if (PostagePages.fit(state.primary())) {
-            state.primary().agentBytes += PostageLayout.arrayBytes(state.primary().counts.length, 1);
+            state.primary().agentBytes += PostageLayout.arrayBytes(state.primary().counterPages.length, 1);
         }
         long id = idOf(state.thread);
         if (id == 0) {

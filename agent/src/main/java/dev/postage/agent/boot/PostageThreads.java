@@ -72,7 +72,7 @@ public final class PostageThreads {
             PostageThread state = PostagePages.counters(threads[i]);
             PostageThreadTable.place(state);
             state.agentBytes = 0;
-            state.allocatedBefore = allocated[i];
+            state.bytesBeforeCounting = allocated[i];
             own = threads[i] == Thread.currentThread() ? state : own;
             PostageThreadTable.place(PostageInside.outside(state));
         }
@@ -85,7 +85,7 @@ public final class PostageThreads {
         }
         PostageDeliveries.start();
         if (own != null) {
-            own.allocatedBefore = hooks.allocated();
+            own.bytesBeforeCounting = hooks.allocated();
         }
     }
 
@@ -98,7 +98,7 @@ public final class PostageThreads {
     @DontInline
     public static PostageThread mute() {
         PostageThread state = current();
-        install(state.scratch == null ? PostagePages.scratch(state) : state.scratch);
+        install(state.scratchCounters == null ? PostagePages.scratch(state) : state.scratchCounters);
         if (measuresOwnBytes(state)) {
             state.agentBytes -= hooks.allocated();
         }
@@ -112,22 +112,22 @@ public final class PostageThreads {
     @DontInline
     static void silence() {
         PostageThread state = current();
-        if (state.owner == null) {
-            state = state.scratch == null ? PostagePages.scratch(state) : state.scratch;
-            state.silences = 0;
-            state.silenced = true;
+        if (state.primaryCounters == null) {
+            state = state.scratchCounters == null ? PostagePages.scratch(state) : state.scratchCounters;
+            state.uncountedMethodDepth = 0;
+            state.inUncountedMethod = true;
             install(state);
         }
-        state.silences++;
+        state.uncountedMethodDepth++;
     }
 
     /** Undoes one {@link #silence}. Does nothing if that was called before counting began. */
     @DontInline
     static void endSilence() {
         PostageThread state = current();
-        if (state.silences > 0 && --state.silences == 0 && state.silenced) {
-            state.silenced = false;
-            install(state.owner);
+        if (state.uncountedMethodDepth > 0 && --state.uncountedMethodDepth == 0 && state.inUncountedMethod) {
+            state.inUncountedMethod = false;
+            install(state.primaryCounters);
         }
     }
 
@@ -142,13 +142,13 @@ public final class PostageThreads {
 
     /** Asking the JVM is a native call, and pointless once its figure can no longer be compared with the counters. */
     private static boolean measuresOwnBytes(PostageThread state) {
-        return hooks != null && state.scratch != state && !state.bytesUnknown;
+        return hooks != null && state.scratchCounters != state && !state.allocatedBytesUnknown;
     }
 
     /** Switches the current thread back to its primary counters, however often it was muted. */
     static void resume(PostageThread primary) {
-        primary.scratch.silences = 0;
-        primary.scratch.silenced = false;
+        primary.scratchCounters.uncountedMethodDepth = 0;
+        primary.scratchCounters.inUncountedMethod = false;
         install(primary);
     }
 

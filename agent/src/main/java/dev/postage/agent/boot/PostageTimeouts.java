@@ -169,15 +169,15 @@ public final class PostageTimeouts {
 
     static PostageTimeouts ofThread() {
         PostageThread thread = PostageThreads.current().primary();
-        return thread.timeouts == null ? create(thread) : thread.timeouts;
+        return thread.timedWaits == null ? create(thread) : thread.timedWaits;
     }
 
     private static PostageTimeouts create(PostageThread thread) {
         PostageThread muted = PostageThreads.mute();
         try {
-            thread.timeouts = new PostageTimeouts();
-            thread.timeouts.ignored = PostageVirtualThreads.isTimer(thread.thread);
-            return thread.timeouts;
+            thread.timedWaits = new PostageTimeouts();
+            thread.timedWaits.ignored = PostageVirtualThreads.isTimer(thread.thread);
+            return thread.timedWaits;
         } finally {
             PostageThreads.unmute(muted);
         }

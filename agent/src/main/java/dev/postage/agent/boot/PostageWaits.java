@@ -19,18 +19,18 @@ public final class PostageWaits {
     /** Called before a wait, with its timeout in nanoseconds; 0 or less if there is none. */
     public static void begins(long nanoseconds) {
         PostageThread state = PostageThreads.current().primary();
-        if (state.delivers || PostageDate.starts()) {
-            state.waitLimit = nanoseconds;
-            state.waitFrom = PostageClock.now();
-            state.waitSince = PostageClock.real();
+        if (state.hasDelivered || PostageDate.starts()) {
+            state.waitTimeoutNs = nanoseconds;
+            state.waitStartVirtualNs = PostageClock.now();
+            state.waitStartRealNs = PostageClock.real();
         }
     }
 
     /** Called with a timeout in nanoseconds that {@code java.util.concurrent} is about to turn into a deadline. */
     public static void requested(long nanoseconds) {
         PostageThread state = PostageThreads.current().primary();
-        state.requestedWait = nanoseconds;
-        state.requestedAt = PostageClock.real();
+        state.requestedTimeoutNs = nanoseconds;
+        state.timeoutRequestedAtNs = PostageClock.real();
     }
 
     /**
@@ -40,12 +40,12 @@ public final class PostageWaits {
     public static void beginsRemainder(long nanoseconds) {
         begins(nanoseconds);
         PostageThread state = PostageThreads.current().primary();
-        long spent = state.requestedWait - nanoseconds;
-        if (spent > 0 && spent <= state.waitSince - state.requestedAt) {
-            state.waitLimit += spent;
-            state.waitSince -= spent;
+        long spent = state.requestedTimeoutNs - nanoseconds;
+        if (spent > 0 && spent <= state.waitStartRealNs - state.timeoutRequestedAtNs) {
+            state.waitTimeoutNs += spent;
+            state.waitStartRealNs -= spent;
         }
-        state.requestedWait = 0;
+        state.requestedTimeoutNs = 0;
     }
 
     /** Like {@link #begins}, with the timeout in milliseconds. */
@@ -76,47 +76,47 @@ public final class PostageWaits {
         PostageThread state = PostageThreads.current().primary();
         long missing;
         do {
-            missing = state.waitLimit - (PostageClock.real() - state.waitSince);
-        } while (events == 0 && state.waitSince != 0 && missing > 0 && missing <= WINDOWS_TICK);
+            missing = state.waitTimeoutNs - (PostageClock.real() - state.waitStartRealNs);
+        } while (events == 0 && state.waitStartRealNs != 0 && missing > 0 && missing <= WINDOWS_TICK);
         ends();
     }
 
     /** The wait is over. */
     public static void ends() {
         PostageThread state = PostageThreads.current().primary();
-        if (state.waitSince == 0) {
+        if (state.waitStartRealNs == 0) {
             return;
         }
-        long waited = PostageClock.real() - state.waitSince;
-        state.waitSince = 0;
-        if (!state.delivers) {
-            if (state.waitLimit > 0 && waited >= state.waitLimit) {
-                PostageDate.goOn(state, rounded(state.waitLimit));
+        long waited = PostageClock.real() - state.waitStartRealNs;
+        state.waitStartRealNs = 0;
+        if (!state.hasDelivered) {
+            if (state.waitTimeoutNs > 0 && waited >= state.waitTimeoutNs) {
+                PostageDate.goOn(state, rounded(state.waitTimeoutNs));
             }
             if (waited >= IDLE) {
                 PostageDate.catchUp(state);
             }
             return;
         }
-        if (state.waitLimit > 0 && waited >= state.waitLimit) {
-            PostageClock.atLeast(state.waitFrom + rounded(state.waitLimit));
-            state.idled += waited;
+        if (state.waitTimeoutNs > 0 && waited >= state.waitTimeoutNs) {
+            PostageClock.atLeast(state.waitStartVirtualNs + rounded(state.waitTimeoutNs));
+            state.timedOutWaitNs += waited;
         } else {
             endedBefore(state, waited);
         }
-        if (waited >= IDLE || state.idled >= IDLE) {
-            state.idled = 0;
+        if (waited >= IDLE || state.timedOutWaitNs >= IDLE) {
+            state.timedOutWaitNs = 0;
             PostageClock.idle();
         }
     }
 
     private static void endedBefore(PostageThread state, long waited) {
-        state.waited += waited;
-        if (state.waited >= SEEN) {
+        state.pendingWaitNs += waited;
+        if (state.pendingWaitNs >= SEEN) {
             long behind = PostageClock.real() - PostageClock.now();
-            long seen = behind < state.waited ? behind : state.waited;
+            long seen = behind < state.pendingWaitNs ? behind : state.pendingWaitNs;
             PostageClock.atLeast(PostageClock.now() + seen / PostageClock.MILLISECOND * PostageClock.MILLISECOND);
-            state.waited = 0;
+            state.pendingWaitNs = 0;
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.postage.agent.cache;
 
-import dev.postage.agent.instrument.ClassOutliner;
-import dev.postage.agent.instrument.CountingSwitch;
 import dev.postage.agent.instrument.InstrumentedClass;
+import dev.postage.agent.instrument.ahead.CountingSwitch;
+import dev.postage.agent.instrument.classfile.ClassOutliner;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

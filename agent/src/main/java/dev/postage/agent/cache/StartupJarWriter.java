@@ -1,9 +1,9 @@
 package dev.postage.agent.cache;
 
-import dev.postage.agent.instrument.ClassOutliner;
-import dev.postage.agent.instrument.CountingSwitch;
 import dev.postage.agent.instrument.InstrumentedClass;
-import dev.postage.agent.instrument.SwitchedClass;
+import dev.postage.agent.instrument.ahead.CountingSwitch;
+import dev.postage.agent.instrument.ahead.SwitchedClass;
+import dev.postage.agent.instrument.classfile.ClassOutliner;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import dev.postage.agent.boot.PostageRequest;
 import dev.postage.agent.boot.PostageRequestHooks;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.collect.classes.CoverageLog;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.library.request.Hook;
 import dev.postage.agent.library.request.Hooks;
@@ -40,8 +41,8 @@ public final class HookRunner extends PostageRequestHooks {
     protected void enters(PostageThread state, int hook, String method, Object self, Object[] arguments) {
         HookedCall call = new HookedCall(requests, state, hook, method, self, arguments);
         state.hookedCall = call;
-        state.callDepth++;
-        state.bytesUnknown = true;
+        state.trackedCallDepth++;
+        state.allocatedBytesUnknown = true;
         if (hooks.get(hook).role() == Hook.Role.CALL) {
             enter(state, call);
         }
@@ -60,7 +61,7 @@ public final class HookRunner extends PostageRequestHooks {
                 exit(state, call, thrown);
             }
             state.hookedCall = call.around;
-            state.callDepth = call.callDepth;
+            state.trackedCallDepth = call.callDepth;
         }
     }
 
@@ -99,7 +100,7 @@ public final class HookRunner extends PostageRequestHooks {
     }
 
     private void enter(PostageThread state, HookedCall call) {
-        call.execution = state.execution;
+        call.execution = state.currentInvocation;
         try {
             hooks.get(call.hook).enter(call);
         } catch (RuntimeException | LinkageError e) {
@@ -127,7 +128,7 @@ public final class HookRunner extends PostageRequestHooks {
     protected void resumes(PostageThread state, PostageRequest request, boolean wholeThread) {
         try {
             PostageSlice slice = requests.resume(state, request);
-            slice.callDepth = state.callDepth;
+            slice.callDepth = state.trackedCallDepth;
             slice.wholeThread = wholeThread;
         } catch (RuntimeException | Error e) {
             failed(e);
@@ -168,7 +169,7 @@ public final class HookRunner extends PostageRequestHooks {
     /** Ends the invocations inside one, unless that has ended itself. */
     private void unwindTo(PostageThread state, PostageExecution outer) {
         int inner = 0;
-        for (PostageExecution open = state.execution; open != outer; open = open.around, inner++) {
+        for (PostageExecution open = state.currentInvocation; open != outer; open = open.around, inner++) {
             if (open == null) {
                 return;
             }

@@ -46,7 +46,7 @@ final class HookedCall implements Call {
         this.self = self;
         this.arguments = arguments;
         this.around = (HookedCall) state.hookedCall;
-        this.callDepth = state.callDepth;
+        this.callDepth = state.trackedCallDepth;
         this.announced = around == null ? null : around.announced;
     }
 

@@ -8,6 +8,20 @@ import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.boot.PostageTest;
 import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.collect.classes.ClassOrigins;
+import dev.postage.agent.collect.classes.CodeLocation;
+import dev.postage.agent.collect.classes.CoverageLog;
+import dev.postage.agent.collect.rows.CodeCountsBuilder;
+import dev.postage.agent.collect.rows.InvocationStatistics;
+import dev.postage.agent.collect.rows.PointRegistry;
+import dev.postage.agent.collect.rows.SuspendedInvocation;
+import dev.postage.agent.collect.rows.TestRun;
+import dev.postage.agent.collect.snapshot.SnapshotRecorder;
+import dev.postage.agent.collect.totals.CodeUse;
+import dev.postage.agent.collect.totals.CounterTotals;
+import dev.postage.agent.collect.totals.InvocationCost;
+import dev.postage.agent.collect.totals.InvocationDetails;
+import dev.postage.agent.collect.totals.SheetPool;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ServiceCounts;
@@ -98,9 +112,9 @@ public final class InvocationCosts {
         } finally {
             if (point != null) {
                 enters(state, classNumber, point, null);
-            } else if (state.execution != null) {
+            } else if (state.currentInvocation != null) {
                 // the method will report its end, which must not end the enclosing invocation
-                state.execution = new PostageExecution(null, state.execution);
+                state.currentInvocation = new PostageExecution(null, state.currentInvocation);
             }
         }
     }
@@ -109,12 +123,12 @@ public final class InvocationCosts {
         if (requests.isPresent() && requests.get().entersPoint(state, point, call != null)) {
             return;
         }
-        PostageExecution execution = new PostageExecution(point, state.execution);
-        if (state.tree != null && state.execution == null) {
-            state.paths.beginsPoint(execution);
+        PostageExecution execution = new PostageExecution(point, state.currentInvocation);
+        if (state.callTree != null && state.currentInvocation == null) {
+            state.pathTracker.beginsPoint(execution);
         }
         if (isInside(state, point)) {
-            state.execution = execution;
+            state.currentInvocation = execution;
             return;
         }
         boolean nested =
@@ -141,15 +155,15 @@ public final class InvocationCosts {
     }
 
     private void startCounting(PostageThread state, int classNumber, PostageExecution execution) {
-        if (state.tree != null) {
+        if (state.callTree != null) {
             // a slice of a suspend function may begin in any continuation
             execution.firstClass =
-                    execution.call == null ? state.paths.firstClass(classNumber) : CounterTotals.ALL_CLASSES;
-            execution.counted = sums.of(state.paths.tree, execution.firstClass);
+                    execution.call == null ? state.pathTracker.firstClass(classNumber) : CounterTotals.ALL_CLASSES;
+            execution.counted = sums.of(state.pathTracker.tree, execution.firstClass);
         } else {
             sheets.lend(state, execution);
         }
-        state.execution = execution;
+        state.currentInvocation = execution;
     }
 
     private synchronized SuspendedInvocation run(PostageSuspendCall call, InvocationStatistics point) {
@@ -160,7 +174,7 @@ public final class InvocationCosts {
     }
 
     private static boolean isInside(PostageThread state, InvocationStatistics point) {
-        for (PostageExecution inside = state.execution; inside != null; inside = inside.around) {
+        for (PostageExecution inside = state.currentInvocation; inside != null; inside = inside.around) {
             if (inside.point == point) {
                 return true;
             }
@@ -170,21 +184,21 @@ public final class InvocationCosts {
 
     /** The current thread leaves the innermost delivery point. */
     public void leaves(PostageThread state, boolean thrown) {
-        PostageExecution execution = state.execution;
-        if (state.tree != null && execution.around == null && execution != state.requestSlice) {
-            state.paths.endsPoint(execution);
+        PostageExecution execution = state.currentInvocation;
+        if (state.callTree != null && execution.around == null && execution != state.requestSlice) {
+            state.pathTracker.endsPoint(execution);
         }
         if (execution instanceof PostageSlice slice) {
             requests.orElseThrow().leave(state, slice, thrown);
         } else if (execution.counted != null) {
             InvocationCost cost =
-                    sums.of(state.paths.tree, execution.firstClass).minus((InvocationCost) execution.counted);
-            state.execution = execution.around;
+                    sums.of(state.pathTracker.tree, execution.firstClass).minus((InvocationCost) execution.counted);
+            state.currentInvocation = execution.around;
             add(execution, cost, thrown);
         } else if (execution.sheet != null) {
             add(execution, collect(state, execution), thrown);
         } else {
-            state.execution = execution.around;
+            state.currentInvocation = execution.around;
         }
         if (execution.test != null && execution.point != null) {
             requests.orElseThrow().tests.settleWaiting();
@@ -197,7 +211,7 @@ public final class InvocationCosts {
     /** Reads the counters of an invocation that has ended, and moves them to the enclosing one or to the thread. */
     private InvocationCost collect(PostageThread state, PostageExecution execution) {
         PostagePages.use(state, null);
-        state.execution = execution.around;
+        state.currentInvocation = execution.around;
         try {
             InvocationCost cost = sums.drain(
                     execution.sheet, execution.outerSheet == null ? SheetPool.inPoints(state) : execution.outerSheet);

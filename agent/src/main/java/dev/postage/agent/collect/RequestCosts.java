@@ -9,6 +9,15 @@ import dev.postage.agent.boot.PostageSheet;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.collect.rows.BackgroundCosts;
+import dev.postage.agent.collect.rows.InvocationStatistics;
+import dev.postage.agent.collect.rows.PointRegistry;
+import dev.postage.agent.collect.snapshot.RequestThreads;
+import dev.postage.agent.collect.snapshot.SnapshotRecorder;
+import dev.postage.agent.collect.totals.CounterTotals;
+import dev.postage.agent.collect.totals.InvocationCost;
+import dev.postage.agent.collect.totals.InvocationDetails;
+import dev.postage.agent.collect.totals.SheetPool;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.request.Request;
 import java.util.List;
@@ -111,8 +120,8 @@ public final class RequestCosts {
     }
 
     private void enter(PostageThread state, PostageSlice slice) {
-        state.bytesUnknown |= slice.point == null || rowsAsThreads;
-        if (state.tree == null) {
+        state.allocatedBytesUnknown |= slice.point == null || rowsAsThreads;
+        if (state.callTree == null) {
             sheets(slice).lend(state, slice);
         }
         slice.begin(state);

@@ -5,6 +5,11 @@ import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.collect.rows.TestRun;
+import dev.postage.agent.collect.snapshot.RequestThreads;
+import dev.postage.agent.collect.totals.CounterTotals;
+import dev.postage.agent.collect.totals.InvocationCost;
+import dev.postage.agent.collect.totals.SheetPool;
 import dev.postage.agent.counts.ServiceCounts;
 import java.util.List;
 
@@ -76,7 +81,7 @@ final class TestSlices {
     void settleAbandoned() {
         settleWaiting();
         for (PostageThread state : PostageThreads.all()) {
-            for (PostageExecution each = state.execution; each != null; each = each.around) {
+            for (PostageExecution each = state.currentInvocation; each != null; each = each.around) {
                 if (each.test instanceof TestRun run && chargeAbandoned(state, each, run)) {
                     run.point.handedOver.unfinished = true;
                 }
@@ -136,7 +141,8 @@ final class TestSlices {
         }
         return execution instanceof PostageSlice slice
                 ? sums.ofRunning(slice.tree, CounterTotals.ALL_CLASSES)
-                : sums.ofRunning(state.paths.tree, execution.firstClass).minus((InvocationCost) execution.counted);
+                : sums.ofRunning(state.pathTracker.tree, execution.firstClass)
+                        .minus((InvocationCost) execution.counted);
     }
 
     /** A test or listener has ended. If it ran in a test's slice, it is no part of that. */

@@ -5,6 +5,9 @@ import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.collect.rows.InvocationStatistics;
+import dev.postage.agent.collect.rows.RunTotals;
+import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.request.Request;
 import java.util.ArrayList;
@@ -107,7 +110,7 @@ final class TrackedRequest extends PostageRequest implements Request {
         }
         markFinished();
         attachment = null;
-        PostageThread state = PostageThreads.current().owner;
+        PostageThread state = PostageThreads.current().primaryCounters;
         if (state.request() == this && !state.requestSlice.wholeThread) {
             finishing = state.requestSlice;
         } else {
@@ -119,7 +122,7 @@ final class TrackedRequest extends PostageRequest implements Request {
      * A slice has ended.
      *
      * @param inTest whether it also counts towards a test
-     * @param withCounters whether its counters go to the {@linkplain RequestThreads thread} of the row
+     * @param withCounters whether its counters go to the thread of the row
      */
     synchronized void add(PostageSlice slice, InvocationCost cost, boolean inTest, boolean withCounters) {
         nested |= inTest;

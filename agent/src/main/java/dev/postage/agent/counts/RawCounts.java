@@ -51,7 +51,12 @@ public record RawCounts(
         mixes = List.copyOf(mixes);
     }
 
-    /** The counts of a JVM that has handled no request. */
+    /**
+     * The counts of a JVM that has handled no request.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,
@@ -83,7 +88,12 @@ public record RawCounts(
                 Optional.empty());
     }
 
-    /** Counts without the code that tests and listeners ran. */
+    /**
+     * Counts without the code that tests and listeners ran.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,
@@ -113,7 +123,12 @@ public record RawCounts(
                 Optional.empty());
     }
 
-    /** Counts without live memory and instruction mixes. */
+    /**
+     * Counts without live memory and instruction mixes.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,
@@ -140,7 +155,12 @@ public record RawCounts(
                 List.of());
     }
 
-    /** Counts without extra metrics. */
+    /**
+     * Counts without extra metrics.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,
@@ -154,7 +174,12 @@ public record RawCounts(
         this(fingerprint, deliveries, coverage, methods, types, snapshots, paths, deliverers, points, List.of());
     }
 
-    /** Counts without the costs of individual tests and delivery points. */
+    /**
+     * Counts without the costs of individual tests and delivery points.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,
@@ -167,7 +192,12 @@ public record RawCounts(
         this(fingerprint, deliveries, coverage, methods, types, snapshots, paths, deliverers, List.of());
     }
 
-    /** Counts without call paths. */
+    /**
+     * Counts without call paths.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,
@@ -178,7 +208,12 @@ public record RawCounts(
         this(fingerprint, deliveries, coverage, methods, types, snapshots, List.of());
     }
 
-    /** Counts that do not say which threads handled deliveries. */
+    /**
+     * Counts that do not say which threads handled deliveries.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RawCounts(
             SortedMap<String, String> fingerprint,
             long deliveries,

@@ -19,7 +19,7 @@ final class CounterFootprint {
         for (PostageThread state : PostageThreads.all()) {
             if (state.thread != Thread.currentThread()) {
                 threads++;
-                for (long[] page : state.counts) {
+                for (long[] page : state.counterPages) {
                     pages += page == null ? 0 : 1;
                 }
             }

@@ -1,5 +1,7 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.instrument.scan.MethodFacts;
+import dev.postage.agent.instrument.scan.UninstrumentedCallee;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -41,6 +43,9 @@ public final class ClassFilter {
             "counts",
             "flags",
             "heap",
+            "options",
+            "runtime",
+            "startup",
             "shaded");
 
     private final List<Pattern> userExcluded;
@@ -100,7 +105,7 @@ public final class ClassFilter {
      * Whether a method stays uninstrumented: either the interpreter has a native entry for it, so that its bytecode
      * never runs (HotSpot's {@code AbstractInterpreter::MethodKind}), or its callers count it.
      */
-    static boolean skipsBody(String className, String name, String descriptor, MethodFacts facts) {
+    public static boolean skipsBody(String className, String name, String descriptor, MethodFacts facts) {
         return switch (className) {
             // runs on uninitialised objects; its one instruction is charged to the caller
             case "java/lang/Object" -> name.equals("<init>");

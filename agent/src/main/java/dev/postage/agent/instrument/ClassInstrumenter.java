@@ -1,5 +1,32 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.instrument.classfile.ClassFileHeader;
+import dev.postage.agent.instrument.classfile.InstrumentationException;
+import dev.postage.agent.instrument.classfile.OffsetReader;
+import dev.postage.agent.instrument.clock.ClockCalls;
+import dev.postage.agent.instrument.clock.ClockMethodVisitor;
+import dev.postage.agent.instrument.clock.ContactCalls;
+import dev.postage.agent.instrument.clock.StartupRaceCalls;
+import dev.postage.agent.instrument.lines.LineDigests;
+import dev.postage.agent.instrument.lines.LineScanner;
+import dev.postage.agent.instrument.lines.LineSplitter;
+import dev.postage.agent.instrument.metric.ClassMetrics;
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.Probe;
+import dev.postage.agent.instrument.metric.ProbedClass;
+import dev.postage.agent.instrument.plan.CoroutineCalls;
+import dev.postage.agent.instrument.plan.CounterCalls;
+import dev.postage.agent.instrument.plan.CounterLayout;
+import dev.postage.agent.instrument.plan.CountingUnit;
+import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.plan.JdkHooks;
+import dev.postage.agent.instrument.plan.MethodPlan;
+import dev.postage.agent.instrument.rewrite.BenchmarkStubVisitor;
+import dev.postage.agent.instrument.rewrite.CountingMethodVisitor;
+import dev.postage.agent.instrument.rewrite.MainLocalsVisitor;
+import dev.postage.agent.instrument.rewrite.MutingMethodVisitor;
+import dev.postage.agent.instrument.scan.Intrinsics;
+import dev.postage.agent.instrument.scan.MethodFacts;
 import dev.postage.agent.library.Jmh;
 import dev.postage.agent.sites.ClassSites;
 import java.util.ArrayList;
@@ -261,7 +288,7 @@ public final class ClassInstrumenter {
                     || ClassFilter.skipsBody(scan.context().className(), name, descriptor, facts)) {
                 return next;
             }
-            if (facts.full()) {
+            if (SizeFallback.hasNoRoom(facts)) {
                 fallback.giveUp(name + descriptor);
                 return next;
             }

@@ -1,5 +1,17 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.instrument.clock.ClockCalls;
+import dev.postage.agent.instrument.counting.CallPathEmitter;
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.ProbeSlotScan;
+import dev.postage.agent.instrument.plan.ClassContext;
+import dev.postage.agent.instrument.plan.CounterLayout;
+import dev.postage.agent.instrument.plan.CountingUnit;
+import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.scan.Intrinsics;
+import dev.postage.agent.instrument.scan.MethodFacts;
+import dev.postage.agent.instrument.scan.MethodScanner;
+import dev.postage.agent.instrument.scan.MixScanner;
 import java.util.ArrayList;
 import java.util.List;
 import net.bytebuddy.jar.asm.AnnotationVisitor;

@@ -1,5 +1,8 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.Probe;
+import dev.postage.agent.instrument.metric.ProbedClass;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.List;
 import java.util.Optional;

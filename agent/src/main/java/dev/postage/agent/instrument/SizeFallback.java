@@ -1,5 +1,10 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.instrument.metric.SavedOperands;
+import dev.postage.agent.instrument.plan.CounterCalls;
+import dev.postage.agent.instrument.plan.MethodPlan;
+import dev.postage.agent.instrument.rewrite.CatchAllHandler;
+import dev.postage.agent.instrument.scan.MethodFacts;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
@@ -12,6 +17,8 @@ import java.util.List;
  * source lines, then the code of the probes, and only then its instruction and allocation counts. Methods are named with their descriptors.
  */
 final class SizeFallback {
+    private static final int LIMIT = 65_535;
+
     private final List<String> unprobed = new ArrayList<>();
     private final List<String> tooLarge = new ArrayList<>();
     private final List<InstrumentedClass.Gap> gaps = new ArrayList<>();
@@ -21,6 +28,13 @@ final class SizeFallback {
     /** @param splits whether the class is to be counted by source line */
     SizeFallback(boolean splits) {
         this.splits = splits;
+    }
+
+    /** Whether instrumenting would exceed the limit on locals, stack or handlers. Code size is only known afterwards. */
+    static boolean hasNoRoom(MethodFacts method) {
+        return method.maxLocals + MethodPlan.MOST_INSERTED + SavedOperands.MOST_LOCALS > LIMIT
+                || method.maxStack + CounterCalls.STACK + 1 > LIMIT
+                || method.handlers + CatchAllHandler.HANDLERS > LIMIT;
     }
 
     /** Whether the method is counted by source line. */

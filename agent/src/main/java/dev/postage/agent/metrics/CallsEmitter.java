@@ -1,8 +1,8 @@
 package dev.postage.agent.metrics;
 
 import dev.postage.agent.boot.PostageMethodCalls;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.MethodSite;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.postage.agent.metrics;
 
-import dev.postage.agent.instrument.ExtraMetric;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.metric.ExtraMetric;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.library.Libraries;
 import java.util.Optional;
 

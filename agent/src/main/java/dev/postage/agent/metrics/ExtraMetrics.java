@@ -1,6 +1,6 @@
 package dev.postage.agent.metrics;
 
-import dev.postage.agent.instrument.ExtraMetric;
+import dev.postage.agent.instrument.metric.ExtraMetric;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.ArrayList;
 import java.util.List;

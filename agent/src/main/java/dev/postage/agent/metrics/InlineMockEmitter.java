@@ -1,7 +1,8 @@
 package dev.postage.agent.metrics;
 
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.classfile.Descriptors;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.library.InlineMocks;
 import dev.postage.agent.library.Libraries;
 import net.bytebuddy.jar.asm.MethodVisitor;
@@ -23,7 +24,7 @@ final class InlineMockEmitter implements MetricEmitter {
     @Override
     public boolean instruments(int access, String name, String descriptor) {
         return Libraries.INLINE_MOCKS.isHandler(name, descriptor)
-                && MetricCode.shape((access & Opcodes.ACC_STATIC) == 0, descriptor)
+                && Descriptors.shape((access & Opcodes.ACC_STATIC) == 0, descriptor)
                         .equals("(LLLL)L");
     }
 

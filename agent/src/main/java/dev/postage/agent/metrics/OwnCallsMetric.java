@@ -1,9 +1,9 @@
 package dev.postage.agent.metrics;
 
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.instrument.ExtraMetric;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.metric.ExtraMetric;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.library.handler.OwnCode;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.postage.agent.probe;
 
-import dev.postage.agent.instrument.Probe;
+import dev.postage.agent.instrument.metric.Probe;
 import dev.postage.agent.probe.io.HttpProbe;
 import dev.postage.agent.probe.io.IoProbe;
 import dev.postage.agent.probe.io.SocketRegistry;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import dev.postage.agent.instrument.ClassInstrumenter;
-import dev.postage.agent.instrument.CounterLayout;
-import dev.postage.agent.instrument.CountingUnit;
-import dev.postage.agent.instrument.DeliveryPoints;
 import dev.postage.agent.instrument.InstrumentedClass;
-import dev.postage.agent.instrument.TestMethods;
+import dev.postage.agent.instrument.plan.CounterLayout;
+import dev.postage.agent.instrument.plan.CountingUnit;
+import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.plan.TestMethods;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;

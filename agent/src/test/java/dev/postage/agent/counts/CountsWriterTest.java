@@ -71,6 +71,7 @@ class CountsWriterTest {
                 .isInstanceOf(IOException.class);
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static RawCounts withThread(long instructions, int firstMethod, int secondMethod) {
         RawCounts sample = SampleCounts.version1();
         ThreadCounts thread = new ThreadCounts(

@@ -72,6 +72,7 @@ class ExtraCountsTest {
                 .withMessageContaining(message);
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static RawCounts sample(List<MetricCount> extra) {
         RawCounts plain = SampleCounts.version1();
         List<MethodCounts> methods = List.of(new MethodCounts(0, 1, 0, 0), new MethodCounts(2, 3, 0, 0, extra));

@@ -38,6 +38,7 @@ class InstructionMixesTest {
         }
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private Path written(InstructionMix mix) throws IOException {
         Path file = folder.resolve("counts");
         CountsWriter.write(

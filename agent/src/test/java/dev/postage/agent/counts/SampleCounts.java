@@ -9,6 +9,7 @@ import java.util.TreeMap;
 final class SampleCounts {
     private SampleCounts() {}
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     static RawCounts version1() {
         return new RawCounts(
                 new TreeMap<>(Map.of("agent", "0.1.0", "jdk", "17.0.15+6", "umlaut", "äöü €")),
@@ -34,6 +35,7 @@ final class SampleCounts {
     }
 
     /** As version 1 has them since costs of delivery points are told apart. */
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     static RawCounts points() {
         RawCounts before = version1();
         PointCounts.Cost none = new PointCounts.Cost(0, 0, 0);
@@ -68,6 +70,7 @@ final class SampleCounts {
     }
 
     /** Some thousand names, and a snapshot in which each of them has counts. */
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     static RawCounts large() {
         int names = 3_000;
         List<MethodName> methods = new ArrayList<>();

@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.instrument.metric.ClassMetrics;
+import dev.postage.agent.instrument.metric.ExtraMetric;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.plan.CounterLayout;
+import dev.postage.agent.instrument.plan.CountingUnit;
+import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.plan.TestMethods;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MetricSite;

@@ -2,6 +2,14 @@ package dev.postage.agent.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.Probe;
+import dev.postage.agent.instrument.metric.ProbedClass;
+import dev.postage.agent.instrument.plan.CounterLayout;
+import dev.postage.agent.instrument.plan.CountingUnit;
+import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.plan.TestMethods;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.io.IOException;
 import java.io.InputStream;

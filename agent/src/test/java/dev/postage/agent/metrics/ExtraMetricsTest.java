@@ -3,7 +3,7 @@ package dev.postage.agent.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.postage.agent.instrument.ExtraMetric;
+import dev.postage.agent.instrument.metric.ExtraMetric;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

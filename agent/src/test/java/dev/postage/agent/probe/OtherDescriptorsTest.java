@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.postage.agent.instrument.ClassInstrumenter;
-import dev.postage.agent.instrument.CounterLayout;
-import dev.postage.agent.instrument.CountingUnit;
-import dev.postage.agent.instrument.DeliveryPoints;
-import dev.postage.agent.instrument.TestMethods;
+import dev.postage.agent.instrument.plan.CounterLayout;
+import dev.postage.agent.instrument.plan.CountingUnit;
+import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.plan.TestMethods;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import net.bytebuddy.jar.asm.ClassReader;

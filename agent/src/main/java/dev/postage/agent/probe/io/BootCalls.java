@@ -1,6 +1,6 @@
 package dev.postage.agent.probe.io;
 
-import dev.postage.agent.instrument.MetricCode;
+import dev.postage.agent.instrument.metric.MetricCode;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /** Emits the uses of {@link dev.postage.agent.boot.PostageIo}. */

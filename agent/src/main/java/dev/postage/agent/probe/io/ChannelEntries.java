@@ -1,6 +1,6 @@
 package dev.postage.agent.probe.io;
 
-import dev.postage.agent.instrument.MetricCode;
+import dev.postage.agent.instrument.metric.MetricCode;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;

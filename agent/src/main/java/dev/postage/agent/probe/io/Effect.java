@@ -1,8 +1,8 @@
 package dev.postage.agent.probe.io;
 
 import dev.postage.agent.boot.PostageIo;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter.Call;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter.Call;
 
 /** What a call means for the I/O metrics. Subclasses emit the code that counts it. */
 class Effect {

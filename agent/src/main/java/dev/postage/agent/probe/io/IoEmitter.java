@@ -1,8 +1,8 @@
 package dev.postage.agent.probe.io;
 
 import dev.postage.agent.boot.PostageIo;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 
 /** Finds the calls in one class that do I/O, and emits the code that counts them. */
 final class IoEmitter implements MetricEmitter {

@@ -6,9 +6,9 @@ import static dev.postage.agent.probe.io.Transfer.read;
 import static dev.postage.agent.probe.io.Transfer.write;
 
 import dev.postage.agent.boot.PostageSocketTable;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter.Call;
-import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter.Call;
+import dev.postage.agent.instrument.metric.ProbedClass;
 import dev.postage.agent.library.LiteralMap;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.ClassReader;

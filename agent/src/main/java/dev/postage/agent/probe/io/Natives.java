@@ -1,6 +1,6 @@
 package dev.postage.agent.probe.io;
 
-import dev.postage.agent.instrument.MetricEmitter.Call;
+import dev.postage.agent.instrument.metric.MetricEmitter.Call;
 import java.util.HashSet;
 import java.util.Set;
 import net.bytebuddy.jar.asm.ClassReader;

@@ -1,7 +1,7 @@
 package dev.postage.agent.probe.io;
 
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter.Call;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter.Call;
 import dev.postage.agent.sites.BuiltInMetric;
 import net.bytebuddy.jar.asm.Opcodes;
 

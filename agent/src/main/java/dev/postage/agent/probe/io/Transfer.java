@@ -1,8 +1,8 @@
 package dev.postage.agent.probe.io;
 
 import dev.postage.agent.boot.PostageIo;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter.Call;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter.Call;
 import dev.postage.agent.sites.BuiltInMetric;
 
 /**

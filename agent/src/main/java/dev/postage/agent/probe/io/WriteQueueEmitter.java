@@ -1,8 +1,8 @@
 package dev.postage.agent.probe.io;
 
 import dev.postage.agent.boot.PostageAnswers;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.library.EventLoops;
 import net.bytebuddy.jar.asm.Opcodes;
 

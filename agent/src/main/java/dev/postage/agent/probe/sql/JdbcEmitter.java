@@ -1,8 +1,8 @@
 package dev.postage.agent.probe.sql;
 
 import dev.postage.agent.boot.PostageSql;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.sites.BuiltInMetric;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;

@@ -1,7 +1,7 @@
 package dev.postage.agent.probe.threads;
 
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /** Counts the waits of Netty's native epoll transport, around the calls of its native methods. */

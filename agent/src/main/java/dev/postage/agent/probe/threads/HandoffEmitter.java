@@ -1,7 +1,7 @@
 package dev.postage.agent.probe.threads;
 
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.library.EventLoops;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.library.SerialExecutors;

@@ -2,11 +2,11 @@ package dev.postage.agent.probe.threads;
 
 import dev.postage.agent.boot.PostageHandoffs;
 import dev.postage.agent.boot.PostageVirtualThreads;
-import dev.postage.agent.instrument.DeclaredMethods;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
-import dev.postage.agent.instrument.Probe;
-import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.instrument.classfile.DeclaredMethods;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.Probe;
+import dev.postage.agent.instrument.metric.ProbedClass;
 import dev.postage.agent.library.SerialExecutors;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.postage.agent.probe.threads;
 
-import dev.postage.agent.instrument.MetricCode;
+import dev.postage.agent.instrument.metric.MetricCode;
 import dev.postage.agent.sites.BuiltInMetric;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;

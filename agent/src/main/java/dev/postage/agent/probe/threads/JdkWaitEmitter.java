@@ -1,6 +1,6 @@
 package dev.postage.agent.probe.threads;
 
-import dev.postage.agent.instrument.MetricCode;
+import dev.postage.agent.instrument.metric.MetricCode;
 import dev.postage.agent.probe.threads.TimedMethod.Outcome;
 import dev.postage.agent.probe.threads.TimedMethod.Timeout;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.postage.agent.probe.threads;
 
-import dev.postage.agent.instrument.MetricCode;
+import dev.postage.agent.instrument.classfile.Descriptors;
 import java.util.Optional;
 
 /**
@@ -63,7 +63,9 @@ final class TimedMethod {
     /** Describes a method of such a class; empty if it is no timed wait. */
     static Optional<TimedMethod> of(String className, String name, String descriptor) {
         Optional<TimedMethod> method = named(className, name, descriptor);
-        return method.isPresent() && method.get().fits(MetricCode.shape(false, descriptor)) ? method : Optional.empty();
+        return method.isPresent() && method.get().fits(Descriptors.shape(false, descriptor))
+                ? method
+                : Optional.empty();
     }
 
     private boolean fits(String shape) {

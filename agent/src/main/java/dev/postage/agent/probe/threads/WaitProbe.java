@@ -1,9 +1,9 @@
 package dev.postage.agent.probe.threads;
 
 import dev.postage.agent.boot.PostageTimeouts;
-import dev.postage.agent.instrument.MetricEmitter;
-import dev.postage.agent.instrument.Probe;
-import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.Probe;
+import dev.postage.agent.instrument.metric.ProbedClass;
 import dev.postage.agent.library.EventLoops;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;

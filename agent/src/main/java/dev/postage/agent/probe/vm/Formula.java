@@ -1,7 +1,7 @@
 package dev.postage.agent.probe.vm;
 
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter.Call;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter.Call;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /** A method of {@code PostageIntrinsics} with its arguments, which computes the bytes that a call has processed. */

@@ -5,7 +5,7 @@ import static dev.postage.agent.probe.vm.Formula.constant;
 import static dev.postage.agent.probe.vm.Formula.field;
 import static dev.postage.agent.probe.vm.Formula.operand;
 
-import dev.postage.agent.instrument.MetricEmitter.Call;
+import dev.postage.agent.instrument.metric.MetricEmitter.Call;
 import dev.postage.agent.probe.vm.Formula.Argument;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.postage.agent.probe.vm;
 
 import dev.postage.agent.boot.PostageNatives;
-import dev.postage.agent.instrument.DeclaredMethods;
-import dev.postage.agent.instrument.DeclaredMethods.Method;
+import dev.postage.agent.instrument.classfile.DeclaredMethods;
+import dev.postage.agent.instrument.classfile.DeclaredMethods.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.postage.agent.probe.vm;
 
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
-import dev.postage.agent.instrument.Probe;
-import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.Probe;
+import dev.postage.agent.instrument.metric.ProbedClass;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.MethodVisitor;

@@ -4,11 +4,11 @@ import static dev.postage.agent.probe.vm.JdkNatives.OBJECT;
 import static dev.postage.agent.probe.vm.LoadedNatives.item;
 import static dev.postage.agent.sites.BuiltInMetric.NATIVE_CALLS;
 
-import dev.postage.agent.instrument.DeclaredMethods;
-import dev.postage.agent.instrument.DeclaredMethods.Method;
-import dev.postage.agent.instrument.MetricCode;
-import dev.postage.agent.instrument.MetricEmitter;
-import dev.postage.agent.instrument.ProbedClass;
+import dev.postage.agent.instrument.classfile.DeclaredMethods;
+import dev.postage.agent.instrument.classfile.DeclaredMethods.Method;
+import dev.postage.agent.instrument.metric.MetricCode;
+import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.ProbedClass;
 import java.util.List;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;

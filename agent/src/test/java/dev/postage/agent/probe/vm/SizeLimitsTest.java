@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.instrument.ClassInstrumenter;
-import dev.postage.agent.instrument.CounterLayout;
-import dev.postage.agent.instrument.CountingUnit;
-import dev.postage.agent.instrument.DeliveryPoints;
 import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.instrument.OversizedMethods;
-import dev.postage.agent.instrument.TestMethods;
+import dev.postage.agent.instrument.plan.CounterLayout;
+import dev.postage.agent.instrument.plan.CountingUnit;
+import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.plan.TestMethods;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.MetricSite;
 import java.io.IOException;

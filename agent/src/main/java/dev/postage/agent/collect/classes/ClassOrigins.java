@@ -1,0 +1,135 @@
+package dev.postage.agent.collect.classes;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.library.IndirectTests;
+import java.io.File;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Remembers the folder or jar from which each class was loaded, by class number. Thread-safe. */
+public final class ClassOrigins {
+    private final Map<String, CodeLocation> byPath = new HashMap<>();
+    private final List<CodeLocation> locations = new ArrayList<>();
+    private final IndirectTests indirectTests = new IndirectTests();
+    private final Map<Integer, byte[]> lambdas = new HashMap<>();
+    private CodeLocation[] byClass = new CodeLocation[0];
+    private String[] names = new String[0];
+
+    /**
+     * Records a class, unless it is from the JDK or from no file.
+     *
+     * @param className internal name with slashes
+     */
+    public void add(int classNumber, String className, ProtectionDomain domain) {
+        CodeSource source = domain.getCodeSource();
+        URL url = source == null ? null : source.getLocation();
+        if (url == null || url.getProtocol().equals("quarkus")) {
+            url = classPathFolderOf(className);
+        }
+        if (url != null && url.getProtocol().equals("file")) {
+            add(classNumber, className, url);
+        }
+    }
+
+    /** Records the class that the JVM has generated for a lambda, which has no file. */
+    public synchronized void addLambda(int classNumber, byte[] classFile) {
+        lambdas.put(classNumber, classFile);
+    }
+
+    /** Null unless the class is such a lambda. */
+    public synchronized byte[] lambda(int classNumber) {
+        return lambdas.get(classNumber);
+    }
+
+    /** Marks the {@link IndirectTests} of a class from a build's compiled tests. A security manager must not see the files being read. */
+    @SuppressWarnings("removal")
+    public byte[] withTestsMarked(byte[] classFile, ProtectionDomain domain) {
+        CodeSource source = domain == null ? null : domain.getCodeSource();
+        if (source == null || source.getLocation() == null || System.getSecurityManager() != null) {
+            return classFile;
+        }
+        CodeLocation location = new CodeLocation(0, source.getLocation());
+        return location.holdsTests() ? indirectTests.mark(classFile, location.file()) : classFile;
+    }
+
+    /** A loader that rewrites classes, as Quarkus's does, may not say where it found them. Null if no folder has the class. */
+    private static URL classPathFolderOf(String className) {
+        try {
+            String path = System.getProperty("java.class.path", "").concat(File.pathSeparator);
+            for (int start = 0; start < path.length(); ) {
+                String entry = path.substring(start, path.indexOf(File.pathSeparatorChar, start));
+                if (!entry.endsWith(".jar") && new File(entry, className.concat(".class")).isFile()) {
+                    return new File(entry).toURI().toURL();
+                }
+                start += entry.length() + 1;
+            }
+            return null;
+        } catch (MalformedURLException | SecurityException e) {
+            return null;
+        }
+    }
+
+    private synchronized void add(int classNumber, String className, URL url) {
+        CodeLocation location = byPath.get(url.getPath());
+        if (location == null) {
+            location = new CodeLocation(locations.size(), url);
+            locations.add(location);
+            byPath.put(url.getPath(), location);
+        }
+        if (classNumber >= byClass.length) {
+            byClass = Arrays.copyOf(byClass, 2 * classNumber + 1);
+            names = Arrays.copyOf(names, byClass.length);
+        }
+        byClass[classNumber] = location;
+        names[classNumber] = className;
+    }
+
+    /** Null if the class has none. */
+    public synchronized CodeLocation of(int classNumber) {
+        return classNumber >= 0 && classNumber < byClass.length ? byClass[classNumber] : null;
+    }
+
+    public synchronized CodeLocation numbered(int location) {
+        return locations.get(location);
+    }
+
+    /** Reads the project's own classes that have been loaded so far. */
+    public List<CodeCounts.ClassFile> ownClassFiles() {
+        List<CodeCounts.ClassFile> files = new ArrayList<>();
+        // without the lock, because reading loads classes
+        for (CodeLocation location : locations()) {
+            if (location.own) {
+                boolean ofTests = location.holdsTests();
+                for (byte[] bytes : location.classFiles(topLevelClasses(location))) {
+                    files.add(new CodeCounts.ClassFile(ofTests, bytes));
+                }
+            }
+        }
+        return files;
+    }
+
+    private synchronized CodeLocation[] locations() {
+        return locations.toArray(new CodeLocation[0]);
+    }
+
+    private synchronized Set<String> topLevelClasses(CodeLocation location) {
+        Set<String> found = new HashSet<>();
+        for (int i = 0; i < byClass.length; i++) {
+            if (byClass[i] == location) {
+                found.add(CodeLocation.topLevel(names[i]));
+                // even if it was not loaded, so that a missing file means that the package has no annotations
+                found.add(names[i].substring(0, names[i].lastIndexOf('/') + 1).concat("package-info"));
+            }
+        }
+        return found;
+    }
+}

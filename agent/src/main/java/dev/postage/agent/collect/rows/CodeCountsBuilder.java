@@ -1,0 +1,75 @@
+package dev.postage.agent.collect.rows;
+
+import dev.postage.agent.collect.classes.ClassOrigins;
+import dev.postage.agent.collect.classes.CodeLocation;
+import dev.postage.agent.collect.totals.CodeUse;
+import dev.postage.agent.collect.totals.InvocationCost;
+import dev.postage.agent.collect.totals.InvocationDetails;
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.sites.ClassSites;
+import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.SiteRegistry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Names the code that tests and listeners ran, for the counts file. */
+public final class CodeCountsBuilder {
+    private final SiteRegistry registry;
+    private final ClassOrigins origins;
+    private final Map<Long, Integer> indexes = new HashMap<>();
+    private final List<CodeCounts.Unit> units = new ArrayList<>();
+    private final List<CodeCounts.Point> points = new ArrayList<>();
+
+    public CodeCountsBuilder(SiteRegistry registry, ClassOrigins origins) {
+        this.registry = registry;
+        this.origins = origins;
+    }
+
+    /** Adds the next point. */
+    void add(CodeCounts.Point point) {
+        points.add(point);
+    }
+
+    /** Names the details of a first run and of the later ones. */
+    CodeCounts.Point point(InvocationDetails first, InvocationDetails later) {
+        InvocationDetails all = first.plus(later, 1);
+        long[] rows = all.code.rows;
+        List<CodeCounts.Use> uses = new ArrayList<>();
+        for (int row = 0; row < rows.length; row += CodeUse.ROW) {
+            uses.add(new CodeCounts.Use(index(rows[row]), rows[row + 1], rows[row + 2], rows[row + 3]));
+        }
+        return new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, all.problem);
+    }
+
+    private static PointCounts.Cost oneTime(InvocationDetails runs) {
+        return new InvocationCost(runs.oneTime, null, InvocationDetails.NONE).counts();
+    }
+
+    private int index(long key) {
+        Integer known = indexes.get(key);
+        if (known == null) {
+            known = units.size();
+            indexes.put(key, known);
+            units.add(unit(key));
+        }
+        return known;
+    }
+
+    private CodeCounts.Unit unit(long key) {
+        if (CodeUse.isLibrary(key)) {
+            CodeLocation library = origins.numbered(CodeUse.index(key));
+            return new CodeCounts.Library(library.fileName(), library.digest());
+        }
+        ClassSites sites = registry.entry(CodeUse.classNumber(key)).sites();
+        MethodSite method = sites.methods().get(CodeUse.index(key));
+        return new CodeCounts.Method(new MethodName(sites.className(), method.name(), method.descriptor()));
+    }
+
+    public CodeCounts build() {
+        return new CodeCounts(origins.ownClassFiles(), units, points);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.postage.agent.collect.rows;
+
+import dev.postage.agent.collect.totals.InvocationCost;
+import dev.postage.agent.counts.CodeCounts;
+import java.util.Optional;
+
+/** The work that all runs of one test have handed to other threads. Thread-safe. */
+public final class HandedOverCosts {
+
+    /** Whether a failed run was still at work when the JVM exited. */
+    public volatile boolean unfinished;
+
+    private final Extremes extremes;
+    private InvocationCost first;
+    private InvocationCost later;
+    private RunTotals firstRun;
+
+    /** @param zero a cost of nothing */
+    HandedOverCosts(InvocationCost zero) {
+        extremes = new Extremes(zero.totals.length);
+        first = zero;
+        later = zero;
+    }
+
+    /** Adds a run with the cost of its own thread, and returns its totals, to be passed to {@link #grow}. */
+    synchronized RunTotals add(InvocationCost own, boolean isFirst, boolean mayGrow) {
+        if (isFirst) {
+            firstRun = new RunTotals(own.totals, 1);
+            return firstRun;
+        }
+        RunTotals run = new RunTotals(own.totals.clone(), 1);
+        extremes.add(run, mayGrow);
+        return run;
+    }
+
+    synchronized void grow(RunTotals run, InvocationCost cost) {
+        if (run == firstRun) {
+            first = first.plus(cost);
+            return;
+        }
+        later = later.plus(cost);
+        run.add(cost);
+        extremes.grew(run);
+    }
+
+    /** Empty if the work of no run was followed. */
+    synchronized Optional<CodeCounts.HandedOver> counts(CodeCountsBuilder code) {
+        return firstRun == null
+                ? Optional.empty()
+                : Optional.of(new CodeCounts.HandedOver(
+                        first.counts(),
+                        later.counts(),
+                        extremes.lowest(),
+                        extremes.highest(),
+                        code.point(first.details, later.details),
+                        unfinished));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.postage.agent.collect.rows;
+
+import dev.postage.agent.collect.totals.InvocationCost;
+import dev.postage.agent.collect.totals.InvocationDetails;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.ServiceCounts;
+import java.util.List;
+
+/**
+ * The costs of one test, delivery point or endpoint: its first invocation, and the total, minimum and maximum of the later ones.
+ * Thread-safe.
+ */
+public final class InvocationStatistics {
+    private final String className;
+    private final String sourceName;
+    private MethodName method;
+    private long runs;
+    private long thrown;
+    private volatile boolean advised;
+    private InvocationCost first;
+    private InvocationCost later;
+    private InvocationCost firstHandedOver;
+    private InvocationCost laterHandedOver;
+    private RunTotals firstRequest;
+    private final Extremes extremes;
+
+    /** What a test has handed over. Unlike a request's, its other costs leave that out. */
+    public final HandedOverCosts handedOver;
+
+    public volatile ServiceCounts.Kind kind = ServiceCounts.Kind.TEST;
+
+    /** Whether any run has also counted towards another point. */
+    public volatile boolean nested;
+
+    /** @param width how many numbers a cost has */
+    InvocationStatistics(String className, MethodName method, String sourceName, int width) {
+        this.first = InvocationCost.zero(width);
+        this.later = first;
+        this.handedOver = new HandedOverCosts(first);
+        this.firstHandedOver = first;
+        this.laterHandedOver = first;
+        this.extremes = new Extremes(width);
+        this.sourceName = sourceName;
+        this.className = className;
+        this.method = method;
+    }
+
+    int width() {
+        return later.totals.length;
+    }
+
+    /** The binary name of the class that declares the method. */
+    public synchronized String declaringClass() {
+        return method.className();
+    }
+
+    /** Sets the class of the lambda that is a Kotest test's body, which is known only once it runs. */
+    public synchronized void bodyIn(String lambdaClass) {
+        method = new MethodName(lambdaClass, method.name(), method.descriptor());
+    }
+
+    /**
+     * Adds a run.
+     *
+     * @param ended whether by an exception
+     * @return whether it is the first
+     */
+    public synchronized boolean add(InvocationCost cost, boolean ended) {
+        thrown += ended ? 1 : 0;
+        if (++runs == 1) {
+            first = cost;
+        } else {
+            later = later.plus(cost);
+            extremes.add(new RunTotals(cost.totals, 1), false);
+        }
+        return runs == 1;
+    }
+
+    /**
+     * Adds a request that has finished, but may still grow.
+     *
+     * @param handedOver the part of the cost that is not from its initial slice; null for none
+     * @param messages how many runs it counts as, unless it is the first
+     * @return its totals so far, to be passed to {@link #grow}
+     */
+    public synchronized RunTotals addRequest(
+            InvocationCost cost, InvocationCost handedOver, int messages, boolean failed) {
+        RunTotals run = new RunTotals(new long[width()], runs == 0 ? 1 : messages);
+        if (runs == 0) {
+            firstRequest = run;
+        } else {
+            extremes.add(run, true);
+        }
+        runs += run.messages;
+        thrown += failed ? run.messages : 0;
+        grow(run, cost, handedOver);
+        return run;
+    }
+
+    /** Adds more work to a request. */
+    public synchronized void grow(RunTotals run, InvocationCost cost, InvocationCost handedOver) {
+        if (run == firstRequest) {
+            first = first.plus(cost);
+            firstHandedOver = handedOver == null ? firstHandedOver : firstHandedOver.plus(handedOver);
+            return;
+        }
+        later = later.plus(cost);
+        laterHandedOver = handedOver == null ? laterHandedOver : laterHandedOver.plus(handedOver);
+        run.add(cost);
+        extremes.grew(run);
+    }
+
+    /** The name of its row. */
+    public String name() {
+        return className.isEmpty() ? sourceName : className + "." + sourceName;
+    }
+
+    /** Prints advice beside the test's failure, because a build that has failed never gets as far as the report. */
+    public void adviseOnStackSize() {
+        if (!advised) {
+            advised = true;
+            System.err.println("postage agent, note: " + className + "." + sourceName
+                    + " overflowed the stack. Counted code needs more stack, so if this test passes without the agent,"
+                    + " start its JVM with -Xss8m. If the JVM already has an -Xss, double it, and again if need be.");
+        }
+    }
+
+    /** Adds this point to the lists of the counts file, unless no run has ended. */
+    public void addTo(List<PointCounts> counts, List<ServiceCounts.Row> rows, CodeCountsBuilder code) {
+        InvocationDetails ofFirst;
+        InvocationDetails ofLater;
+        synchronized (this) {
+            if (runs == 0) {
+                return;
+            }
+            counts.add(new PointCounts(
+                    className,
+                    method,
+                    runs,
+                    thrown,
+                    first.counts(),
+                    later.counts(),
+                    extremes.lowest(),
+                    extremes.highest(),
+                    sourceName));
+            rows.add(new ServiceCounts.Row(kind, nested, firstHandedOver.counts(), laterHandedOver.counts()));
+            ofFirst = first.details;
+            ofLater = later.details;
+        }
+        // this reads jars, for which requests must not wait
+        code.add(code.point(ofFirst, ofLater).with(handedOver.counts(code)));
+    }
+}

@@ -1,0 +1,52 @@
+package dev.postage.agent.collect.totals;
+
+import dev.postage.agent.boot.PostageBuffers;
+import dev.postage.agent.boot.PostageExecution;
+import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageSheet;
+import dev.postage.agent.boot.PostageThread;
+
+/** Lends sheets. The one that came back last goes out first, because its pages are the likeliest to be in a cache. Thread-safe. */
+public final class SheetPool {
+
+    private final PostageSheet[] free = new PostageSheet[64];
+    private int size;
+
+    /** Makes the current thread count on an empty sheet, as part of an invocation that is about to begin. */
+    public void lend(PostageThread state, PostageExecution execution) {
+        PostageSheet sheet = take();
+        sheet.fit();
+        sheet.oneTime.fit();
+        PostageBuffers.lend(sheet);
+        PostageBuffers.lend(sheet.oneTime);
+        execution.outerSheet = state.sheet;
+        execution.sheet = sheet;
+        PostagePages.use(state, sheet);
+    }
+
+    private synchronized PostageSheet take() {
+        if (size == 0) {
+            return new PostageSheet(true);
+        }
+        PostageSheet sheet = free[--size];
+        free[size] = null;
+        return sheet;
+    }
+
+    /** Takes back the drained sheet of an invocation. After a stack overflow, a method that is still running may hold its pages. */
+    public synchronized void takeBack(PostageExecution execution) {
+        PostageBuffers.takeBack(execution.sheet.oneTime);
+        PostageBuffers.takeBack(execution.sheet);
+        if (size < free.length && !execution.overflowed) {
+            free[size++] = execution.sheet;
+        }
+    }
+
+    /** Where the current thread keeps the counts of its outermost tests and listeners. */
+    public static PostageSheet inPoints(PostageThread state) {
+        if (state.endedInvocations == null) {
+            state.endedInvocations = new PostageSheet(false);
+        }
+        return state.endedInvocations;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.postage.agent.instrument.counting;
+
+import dev.postage.agent.instrument.plan.CounterCalls;
+import dev.postage.agent.instrument.plan.MethodPlan;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** Counts the instructions of one method as they are copied, and emits the code that adds them up at run time. */
+public final class InstructionCounter {
+    private final MethodVisitor mv;
+    private final MethodPlan plan;
+    private int pending;
+    private int total;
+    private int flushed;
+
+    public InstructionCounter(MethodVisitor mv, MethodPlan plan) {
+        this.mv = mv;
+        this.plan = plan;
+    }
+
+    /** Notes instructions that are about to be copied, without emitting code. */
+    public void add(int instructions) {
+        if (plan.objectsOnly()) {
+            return;
+        }
+        pending += instructions;
+        total += instructions;
+    }
+
+    /**
+     * Emits code that adds the pending instructions to the local variable, or to the thread's counters if there is
+     * none.
+     */
+    public void settle() {
+        if (plan.direct() && pending > 0) {
+            CounterCalls.add(mv, plan.pageLocal(), plan.slot(), pending);
+        } else if (plan.local()) {
+            for (; pending > 0; pending -= Math.min(pending, Short.MAX_VALUE)) {
+                mv.visitIincInsn(plan.countLocal(), Math.min(pending, Short.MAX_VALUE));
+            }
+        }
+        pending = 0;
+    }
+
+    /** Stack: ... -> ..., int; the instructions that have run but are not in the thread's counters yet, as an unsigned number. */
+    public void pushPending() {
+        CounterCalls.push(mv, plan.local() || plan.direct() ? pending : total - flushed);
+        if (plan.local()) {
+            mv.visitVarInsn(Opcodes.ILOAD, plan.countLocal());
+            mv.visitInsn(Opcodes.IADD);
+        }
+    }
+
+    /** Resets the local variable. */
+    public void zero() {
+        mv.visitInsn(Opcodes.ICONST_0);
+        mv.visitVarInsn(Opcodes.ISTORE, plan.countLocal());
+    }
+
+    /** Adds the local variable to the thread's counters. */
+    public void flush() {
+        CounterCalls.addCount(mv, plan);
+    }
+
+    /** Adds to the thread's counters what was executed before the call that initialises {@code this}. */
+    public void flushBeforeInitialising() {
+        flush();
+        flushed = total;
+        zero();
+    }
+
+    /** Adds everything that was executed so far to the thread's counters, which are about to be exchanged. */
+    void flushAndRestart() {
+        settle();
+        if (plan.local()) {
+            flush();
+            zero();
+        } else if (!plan.direct()) {
+            CounterCalls.add(mv, plan.pageLocal(), plan.slot(), total - flushed);
+        }
+        flushed = total;
+    }
+
+    /** Updates the thread's counters before a return. A method without branches adds a constant. */
+    public void flushAtReturn() {
+        if (plan.direct() || plan.objectsOnly()) {
+            settle();
+        } else if (plan.facts().singlePath()) {
+            pending = 0;
+            CounterCalls.add(mv, plan.pageLocal(), plan.slot(), total - flushed);
+        } else {
+            settle();
+            flush();
+        }
+    }
+
+    /** At the head of a loop, makes the count so far visible to snapshots, or checks it for overflow. */
+    public void loopHead(int offset, StackMapFrames frames) {
+        if (plan.direct() || plan.objectsOnly()) {
+            return;
+        }
+        if (plan.facts().callingLoops.contains(offset)) {
+            flush();
+            zero();
+        } else if (plan.facts().plainLoops.contains(offset)) {
+            Label small = new Label();
+            mv.visitVarInsn(Opcodes.ILOAD, plan.countLocal());
+            mv.visitJumpInsn(Opcodes.IFGE, small);
+            flush();
+            zero();
+            mv.visitLabel(small);
+            if (plan.framed()) {
+                frames.emit(mv);
+            }
+        }
+    }
+}

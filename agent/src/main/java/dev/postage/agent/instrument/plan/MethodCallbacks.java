@@ -1,0 +1,206 @@
+package dev.postage.agent.instrument.plan;
+
+import dev.postage.agent.instrument.classfile.InstrumentationException;
+import dev.postage.agent.library.Libraries;
+import dev.postage.agent.sites.OneTimeMethods;
+import java.util.Optional;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** Decides which callbacks run on entry to a method and on exit from it, and emits them. */
+public final class MethodCallbacks {
+    private final ClassContext context;
+    private final MethodPlan plan;
+    private final int access;
+    private final String name;
+    private final String descriptor;
+    private final boolean delivery;
+    private final boolean test;
+    private final boolean generatedTest;
+    private final boolean oneTime;
+    private final boolean inside;
+    private final boolean task;
+    private final boolean acceptsTasks;
+    private final boolean coroutine;
+    private final Optional<RequestCalls> requests;
+
+    /** The method's number among those that could be handlers, or -1. */
+    private final int handler;
+
+    MethodCallbacks(ClassContext context, MethodPlan plan) {
+        this.context = context;
+        this.plan = plan;
+        this.access = plan.access();
+        this.name = plan.name();
+        this.descriptor = plan.descriptor();
+        this.delivery = context.delivers(access, name, descriptor, plan.facts());
+        this.test = !delivery && context.tests(access, name, descriptor, plan.facts());
+        this.generatedTest = !delivery && !test && context.mayRunGeneratedTest(access, name, descriptor);
+        // a call tree needs no callback, because its paths show what ran below such a method
+        this.oneTime = context.findsTests()
+                && !context.byPath()
+                && !plan.objectsOnly()
+                && OneTimeMethods.contains(context.className(), name, descriptor);
+        this.inside = context.countsInside(access, name, descriptor, plan.facts());
+        this.task = TaskCalls.isTask(access, name, descriptor);
+        this.acceptsTasks = (access & Opcodes.ACC_STATIC) == 0
+                && TaskHandover.of(context.className(), name, descriptor) != TaskHandover.NONE;
+        this.coroutine = context.isContinuation()
+                && (access & Opcodes.ACC_STATIC) == 0
+                && Libraries.COROUTINES.isBody(name, descriptor);
+        if (inside && plan.direct()) {
+            throw new InstrumentationException("the constructor " + name + descriptor
+                    + " has unusual bytecode, and the agent cannot detect where it returns. Name a method that"
+                    + " calls it instead");
+        }
+        this.requests = plan.objectsOnly() || plan.direct() ? Optional.empty() : context.requestCalls(plan, isPoint());
+        this.handler = plan.objectsOnly() || isPoint() || requests.isPresent() ? -1 : context.handlerNumber(plan);
+    }
+
+    /** Whether a callback has to run if the method throws. */
+    boolean needHandler() {
+        return isPoint()
+                || oneTime
+                || inside
+                || task
+                || acceptsTasks
+                || coroutine
+                || requests.isPresent()
+                || handler >= 0;
+    }
+
+    /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
+    public void begins(MethodVisitor mv) {
+        if (oneTime) {
+            InvocationCalls.oneTimeBegins(mv);
+        }
+        if (task) {
+            TaskCalls.begins(mv, name);
+        }
+        if (requests.isPresent()) {
+            requests.get().begins(mv);
+        } else if (handler >= 0) {
+            HandlerCalls.begins(mv, name, descriptor, handler);
+        }
+        if (coroutine) {
+            CoroutineCalls.resumes(mv);
+        } else if ((access & Opcodes.ACC_STATIC) == 0 && Libraries.COROUTINES.takesResult(name, descriptor)) {
+            CoroutineCalls.receives(mv);
+        }
+        if (inside) {
+            CounterCalls.insideBegins(mv);
+        }
+
+        deliveryBegins(mv);
+    }
+
+    /** Emits the exit callbacks. They run after the method's count has been added to the page. */
+    public void ends(MethodVisitor mv, boolean thrown) {
+        if (thrown && acceptsTasks) {
+            TaskCalls.rejected(mv);
+        }
+        if (!thrown && plan.constructor() && context.isContinuation()) {
+            CoroutineCalls.created(mv);
+        }
+
+        if (inside) {
+            CounterCalls.insideEnds(mv);
+        }
+        deliveryEnds(mv, thrown);
+        if (coroutine) {
+            CoroutineCalls.pauses(mv);
+        }
+        if (requests.isPresent()) {
+            requests.get().ends(mv, thrown);
+        } else if (handler >= 0) {
+            HandlerCalls.ends(mv, thrown, handler);
+        }
+        if (task) {
+            TaskCalls.ends(mv);
+        }
+        if (oneTime) {
+            InvocationCalls.oneTimeEnds(mv);
+        }
+    }
+
+    /** Whether the method reports the polled messages that it handles. */
+    public boolean takesMessages() {
+        return requests.isPresent() && requests.get().takesMessages();
+    }
+
+    /** Whether the method is a delivery point or may be a test. */
+    private boolean isPoint() {
+        return delivery || test || generatedTest;
+    }
+
+    private boolean suspendingPoint() {
+        return (delivery || test) && Libraries.COROUTINES.isSuspendFunction(descriptor);
+    }
+
+    private void deliveryBegins(MethodVisitor mv) {
+        if (test && !context.sourceName(name).equals(name)) {
+            CounterCalls.testNamed(mv, plan.sites().methodStart(), context.sourceName(name));
+        }
+        if (suspendingPoint()) {
+            CoroutineCalls.callBegins(mv, access, descriptor, plan.sites().methodStart(), delivery);
+        } else if (delivery) {
+            CounterCalls.deliveryBegins(mv, plan.sites().methodStart());
+        } else if (test) {
+            // a constructor may not pass on what it has not initialised
+            boolean objectless = (access & Opcodes.ACC_STATIC) != 0 || plan.constructor();
+            CounterCalls.testBegins(mv, objectless, plan.sites().methodStart());
+            if (context.isNamedTest(name, descriptor)) {
+                InvocationCalls.arguments(mv, access, descriptor);
+            }
+        } else if (generatedTest) {
+            InvocationCalls.generatedTestBegins(mv, plan.sites().methodStart());
+        }
+    }
+
+    private void deliveryEnds(MethodVisitor mv, boolean thrown) {
+        if (suspendingPoint()) {
+            CoroutineCalls.callEnds(mv, thrown);
+        } else if (delivery) {
+            CounterCalls.deliveryEnds(mv, thrown);
+        } else if (test || generatedTest) {
+            CounterCalls.testEnds(mv, thrown);
+        }
+    }
+
+    /** Emits the {@link JdkHooks} that run on entry. */
+    public void prologue(MethodVisitor mv, CounterCalls.EntryFrame frames) {
+        if (JdkHooks.loadsClass(access, name, descriptor)) {
+            JdkHooks.answerForLoader(mv, frames);
+        }
+        if (JdkHooks.checksPackage(context.className(), name, descriptor)) {
+            JdkHooks.allowCounters(mv, frames);
+        }
+        if (JdkHooks.makesThread(context.className(), access, name, descriptor)) {
+            JdkHooks.enlargeStack(mv, descriptor);
+        }
+        if (JdkHooks.definesHidden(context.className(), name, descriptor)) {
+            JdkHooks.instrumentHidden(mv);
+        }
+        if (JdkHooks.filtersMethods(context.className(), name, descriptor)) {
+            JdkHooks.orderMethods(mv);
+        }
+    }
+
+    /** Emits the {@link JdkHooks} that run on return. */
+    public void epilogue(MethodVisitor mv) {
+        threadEnds(mv);
+        if (JdkHooks.clearsReferences(context.className(), name, descriptor)) {
+            JdkHooks.takeOverCounters(mv);
+        }
+    }
+
+    /**
+     * Emits the hook for the end of a thread. It also runs if {@code Thread.exit} throws, as it may when the heap is
+     * full.
+     */
+    public void threadEnds(MethodVisitor mv) {
+        if (JdkHooks.endsThread(context.className(), name, descriptor)) {
+            JdkHooks.threadEnds(mv);
+        }
+    }
+}

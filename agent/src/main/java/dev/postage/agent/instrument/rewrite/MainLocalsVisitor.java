@@ -1,0 +1,123 @@
+package dev.postage.agent.instrument.rewrite;
+
+import dev.postage.agent.instrument.plan.MethodPlan;
+import java.util.ArrayList;
+import java.util.List;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/**
+ * Passes the local variables of a {@code main} method to {@code PostageMainLocals} before it returns or calls {@code System.exit}.
+ * The stack map frames tell which variables hold a reference there.
+ */
+public final class MainLocalsVisitor extends MethodVisitor {
+    private static final String KEEPER = "dev/postage/agent/boot/PostageMainLocals";
+
+    private final MethodVisitor uncounted;
+    private final boolean[] references;
+
+    /** Objects created since the last frame, or listed in it, whose constructors have not been called. */
+    private int uninitialised;
+
+    /** @param uncounted the visitor that {@code counting} writes to */
+    private MainLocalsVisitor(MethodVisitor counting, MethodVisitor uncounted, int maxLocals) {
+        super(Opcodes.ASM9, counting);
+        this.uncounted = uncounted;
+        this.references = new boolean[maxLocals];
+    }
+
+    /** Returns {@code counting}, wrapped if the method is one that can start a program. */
+    public static MethodVisitor around(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan) {
+        boolean isMain = plan.name().equals("main")
+                && (plan.descriptor().equals("([Ljava/lang/String;)V")
+                        || plan.descriptor().equals("()V"));
+        return isMain && plan.framed() ? new MainLocalsVisitor(counting, uncounted, plan.facts().maxLocals) : counting;
+    }
+
+    @Override
+    public void visitCode() {
+        super.visitCode();
+        // linking the call takes memory, and the heap may be full by the end of main
+        uncounted.visitInsn(Opcodes.ACONST_NULL);
+        keep();
+    }
+
+    @Override
+    public void visitFrame(int type, int numLocal, Object[] local, int numStack, Object[] stack) {
+        int slot = 0;
+        for (int i = 0; i < numLocal; i++) {
+            references[slot++] = local[i] instanceof String;
+            if (Opcodes.LONG.equals(local[i]) || Opcodes.DOUBLE.equals(local[i])) {
+                references[slot++] = false;
+            }
+        }
+        while (slot < references.length) {
+            references[slot++] = false;
+        }
+        List<Label> creations = new ArrayList<>();
+        addCreations(numLocal, local, creations);
+        addCreations(numStack, stack, creations);
+        uninitialised = creations.size();
+        super.visitFrame(type, numLocal, local, numStack, stack);
+    }
+
+    /** A frame lists an uninitialised object by its {@code new} instruction, once for each reference to it. */
+    private static void addCreations(int length, Object[] types, List<Label> creations) {
+        for (int i = 0; i < length; i++) {
+            if (types[i] instanceof Label creation && !creations.contains(creation)) {
+                creations.add(creation);
+            }
+        }
+    }
+
+    @Override
+    public void visitTypeInsn(int opcode, String type) {
+        uninitialised += opcode == Opcodes.NEW ? 1 : 0;
+        super.visitTypeInsn(opcode, type);
+    }
+
+    @Override
+    public void visitVarInsn(int opcode, int variable) {
+        if (opcode >= Opcodes.ISTORE && opcode <= Opcodes.ASTORE) {
+            // the verifier forbids passing an uninitialised object, and some compilers store one
+            references[variable] = opcode == Opcodes.ASTORE && uninitialised == 0;
+            if (opcode == Opcodes.LSTORE || opcode == Opcodes.DSTORE) {
+                references[variable + 1] = false;
+            }
+        }
+        super.visitVarInsn(opcode, variable);
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        if (name.equals("<init>")) {
+            uninitialised--;
+        } else if (name.equals("exit") && owner.equals("java/lang/System")) {
+            keepLocals();
+        }
+        super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+        if (opcode == Opcodes.RETURN) {
+            keepLocals();
+        }
+        super.visitInsn(opcode);
+    }
+
+    private void keepLocals() {
+        for (int variable = 0; variable < references.length; variable++) {
+            if (references[variable]) {
+                uncounted.visitVarInsn(Opcodes.ALOAD, variable);
+                keep();
+            }
+        }
+    }
+
+    /** Stack: ..., value -> ... */
+    private void keep() {
+        uncounted.visitMethodInsn(Opcodes.INVOKESTATIC, KEEPER, "keepMainLocal", "(Ljava/lang/Object;)V", false);
+    }
+}

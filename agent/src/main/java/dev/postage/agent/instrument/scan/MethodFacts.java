@@ -1,0 +1,79 @@
+package dev.postage.agent.instrument.scan;
+
+import dev.postage.agent.instrument.classfile.OffsetSet;
+import java.util.HashSet;
+import java.util.Set;
+
+/** What the first pass found out about one method. Positions in the code are bytecode offsets. */
+public final class MethodFacts {
+
+    /** Where control can arrive by a jump or an exception. */
+    public final OffsetSet targets = new OffsetSet();
+
+    /** Targets of backward jumps whose loop calls nothing. */
+    public final OffsetSet plainLoops = new OffsetSet();
+
+    /** Targets of backward jumps whose loop may call something. */
+    public final OffsetSet callingLoops = new OffsetSet();
+
+    /** The starts of exception handlers; only collected when counting by call path. */
+    public final OffsetSet catches = new OffsetSet();
+
+    /** An upper bound on the method's counter slots; only computed when counting by call path. */
+    public int slots = 1;
+
+    /** Whether some instruction can throw. */
+    public boolean throwing;
+
+    /** Whether it calls anything. */
+    public boolean calling;
+
+    /** Whether it creates an object. */
+    public boolean creating;
+
+    /** The type of polled message to which it casts an object; null if there is none. */
+    public String messageType;
+
+    /** Whether local 0 is written to, so that it may no longer be {@code this}. */
+    public boolean thisOverwritten;
+
+    /** Local variable slots of the method. */
+    public int maxLocals;
+
+    /** Operand stack slots of the method. */
+    public int maxStack;
+
+    /** Entries of its exception table. */
+    public int handlers;
+
+    /** Whether this is a constructor that {@link ConstructorScanner} can't analyse. */
+    public boolean thisUnclear;
+
+    /** Whether it has stack map frames; only checked for version 50, where they are optional. */
+    public boolean framed;
+
+    /** Whether the JDK makes the compilers inline it. */
+    boolean forcedInline;
+
+    /** The bits of its instruction mix. */
+    public long mix;
+
+    /** Descriptors of the annotations of the method. */
+    public Set<String> annotations = Set.of();
+
+    void annotated(String annotation) {
+        forcedInline |= annotation.equals("Ljdk/internal/vm/annotation/ForceInline;");
+        Set<String> more = new HashSet<>(annotations);
+        more.add(annotation);
+        annotations = more;
+    }
+
+    /** Whether every run of the method executes the same instructions, unless it throws. */
+    public boolean singlePath() {
+        return targets.isEmpty();
+    }
+
+    boolean loops() {
+        return !plainLoops.isEmpty() || !callingLoops.isEmpty();
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Parses and validates the agent's options.
+ */
+package dev.postage.agent.options;

@@ -1,0 +1,38 @@
+package dev.postage.agent.runtime;
+
+import dev.postage.agent.boot.PostageContacts;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.cache.InstrumentedClassCache;
+import dev.postage.agent.cache.StartupJarWriter;
+import dev.postage.agent.collect.ExitWriter;
+import dev.postage.agent.library.LibraryCheck;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Runs when the JVM exits: writes the counts file, prints warnings and saves the class cache. */
+public record ShutdownHook(
+        ExitWriter counts, InstrumentedClassCache cache, Optional<StartupJarWriter> startup, LibraryCheck libraries)
+        implements Runnable {
+
+    @Override
+    public void run() {
+        // the files that the agent writes are not the program's
+        PostageContacts.end();
+        counts.run();
+        PostageThread state = PostageThreads.mute();
+        try {
+            for (String warning : libraries.warnings()) {
+                System.err.println("postage agent, warning: " + warning);
+            }
+            cache.save();
+            if (startup.isPresent()) {
+                startup.get().save();
+            }
+        } catch (IOException e) {
+            System.err.println("postage agent, note: the class cache could not be saved:  " + e.getMessage());
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+}
