@@ -18,7 +18,7 @@ inputs:
     default: "true"
 outputs:
   exit-code:
-    description: 0 if all limits are met, 3 if one is exceeded. See "postage bench-code --help" for the other codes.
+    description: 0 if all limits are met, 3 if one is exceeded. See "postage check --help" for the other codes.
     value: ${{ steps.measure.outputs.exit-code }}
   results:
     description: The folder with result.json, report.html, comment.md and tests.xml.

@@ -516,6 +516,8 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- generated code is checked by the generator's own tests -->
                 <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
+                <!-- it asks for an annotation from a library that the agent must not depend on -->
+                <arg>-Xep:InlineMeSuggester:OFF</arg>
               </compilerArgs>
             </configuration>
           </plugin>
@@ -586,7 +588,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- what only a release needs; docs/releasing.md tells how it is made -->
+      <!-- what only a release needs; docs/design/releasing.md tells how it is made -->
       <id>release</id>
       <properties>
         <published.places>resolve</published.places>

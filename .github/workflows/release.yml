@@ -30,7 +30,7 @@ jobs:
       - name: The archive measures its own scenario
         run: |
           tar -xzf distribution/target/postage-*.tar.gz -C "$RUNNER_TEMP"
-          cd "$RUNNER_TEMP"/postage-*/ && ./postage bench-code 100 --scenario gmq-encode
+          cd "$RUNNER_TEMP"/postage-*/ && ./postage check 100 --scenario gmq-encode
       - name: Release with its files
         env:
           GH_TOKEN: ${{ github.token }}

@@ -94,4 +94,4 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - run: ./postage bench-code 100 --scenario gmq-encode
+      - run: ./postage check 100 --scenario gmq-encode

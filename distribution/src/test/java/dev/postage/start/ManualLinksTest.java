@@ -41,6 +41,20 @@ class ManualLinksTest {
         assertThat(dead).isEmpty();
     }
 
+    @Test
+    void theGuideStaysShort() throws IOException {
+        long words = 0;
+        for (Path page : pages()) {
+            if (page.getParent().equals(ROOT.resolve("docs"))) {
+                words += Pattern.compile("\\S+")
+                        .matcher(Files.readString(page))
+                        .results()
+                        .count();
+            }
+        }
+        assertThat(words).as("special cases belong in docs/reference").isBetween(1L, 9_000L);
+    }
+
     private static List<Path> pages() throws IOException {
         try (Stream<Path> files =
                 Files.find(ROOT, 12, (file, kind) -> file.toString().endsWith(".md"))) {

@@ -197,7 +197,7 @@ final class PostagePluginIT {
                 .contains("Reusing configuration cache", "A test costs more than its limit");
         assertThat(report()).contains("TillTest");
         assertThat(gradle.passes(":till:postageCheckTests", "-Ppostage.strict=false"))
-                .contains("1 with a notice");
+                .contains("1 notice");
         assertThat(gradle.passes(":till:postageCheckTests", "-x", ":till:test"))
                 .contains("Nothing to do: no tests ran in [:till:test]");
     }

@@ -10,6 +10,7 @@ enum CostMode {
     CHECK,
     SKIP,
     RECORD,
+    /** Written {@code save-baseline}, as in the commands and plugins, or {@code renew}. */
     RENEW,
     COMPARE,
     PROVE;
@@ -17,10 +18,13 @@ enum CostMode {
     /** @throws ExtensionConfigurationException if the property has an unknown value */
     static CostMode current() {
         String value = System.getProperty("postage.cost", "");
+        if (value.equals("save-baseline")) {
+            return RENEW;
+        }
         return Stream.of(values())
                 .filter(mode -> value.equals(mode == CHECK ? "" : mode.name().toLowerCase(Locale.ROOT)))
                 .findFirst()
                 .orElseThrow(() -> new ExtensionConfigurationException(
-                        "-Dpostage.cost=" + value + " is unknown. Use skip, record, renew, compare or prove."));
+                        "-Dpostage.cost=" + value + " is unknown. Use save-baseline, record, skip, compare or prove."));
     }
 }

@@ -132,7 +132,7 @@ final class TestRun implements CloseableResource, AutoCloseable {
         }
         if (CostMode.current() != CostMode.RENEW) {
             BuildLog.print("These baseline entries no longer match a test:\n  " + String.join("\n  ", unused)
-                    + "\nRun the tests with -Dpostage.cost=renew to remove them.");
+                    + "\nRun the tests with -Dpostage.cost=save-baseline to remove them.");
             return;
         }
         BuildLog.print(

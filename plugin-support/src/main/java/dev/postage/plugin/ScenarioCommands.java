@@ -44,7 +44,7 @@ public record ScenarioCommands(
         } else {
             warn("No baseline found, so growth is not checked. Save one with " + saveCommand);
         }
-        CommandResult result = measure("bench-code", arguments, PostageCommand.NO_JOB_SUMMARY);
+        CommandResult result = measure("check", arguments, PostageCommand.NO_JOB_SUMMARY);
         return options.usesBaseline() ? result.savedWith(saveCommand) : result;
     }
 
@@ -54,13 +54,12 @@ public record ScenarioCommands(
             command.log()
                     .info()
                     .accept("No postage.yaml found. To update the baselines of @MessageCost tests, run them with"
-                            + " -Dpostage.cost=renew");
+                            + " -Dpostage.cost=save-baseline");
             return;
         }
         Path file = options.baselineFile();
         long modified = file.toFile().lastModified();
-        String option = Files.isRegularFile(file) ? "--renew-baseline" : "--save-baseline";
-        CommandResult outcome = measure("bench-code", List.of(option, options.baselineName()), Map.of());
+        CommandResult outcome = measure("check", List.of("--save-baseline", options.baselineName()), Map.of());
         if (outcome.exitCode() == CommandResult.LIMIT_BROKEN && file.toFile().lastModified() != modified) {
             warn("The baseline was saved, but a limit in postage.yaml is exceeded. Raise it, or the next check"
                     + " will fail.");

@@ -75,7 +75,12 @@ public record Recorded(
         lines = lines.stream().sorted(RecordedLine.ORDER).toList();
     }
 
-    /** An entry without sizes. */
+    /**
+     * An entry without sizes.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Recorded(
             Figures figures,
             CoverageSize coverage,
@@ -101,7 +106,12 @@ public record Recorded(
         this(figures, coverage, fingerprint, methods, types, spread, defaultLimits, TimeEstimate.pricesId(), List.of());
     }
 
-    /** An entry with the default limits of baselines that state none: 5 % more instructions, and no more objects. */
+    /**
+     * An entry with the default limits of baselines that state none: 5 % more instructions, and no more objects.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Recorded(
             Figures figures,
             CoverageSize coverage,
@@ -112,7 +122,12 @@ public record Recorded(
         this(figures, coverage, fingerprint, methods, types, spread, UNSTATED_LIMITS);
     }
 
-    /** Likewise, for a cost without a spread. */
+    /**
+     * Likewise, for a cost without a spread.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Recorded(
             Figures figures,
             CoverageSize coverage,

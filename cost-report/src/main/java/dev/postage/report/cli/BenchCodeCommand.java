@@ -18,17 +18,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code postage bench-code}: measures the scenarios of a configuration. */
+/** {@code postage check}: measures the scenarios of a configuration. */
 @Command(
-        name = "bench-code",
-        description = "Measures the scenarios in postage.yaml and checks their limits. Reports the cost per message in"
-                + " the steady state, and the cost of a cold start.",
+        name = "check",
+        aliases = "bench-code",
+        description =
+                "Measures the scenarios in postage.yaml and checks their limits. 'bench-code' is another name for this command.",
         footer = {
-            "  postage bench-code",
-            "  postage bench-code 2000 --scenario 'raw*' --broker rabbitmq",
-            "  postage bench-code --save-baseline main",
-            "  postage bench-code --baseline main --limit 'raw:instructions<=+0.2%%'",
-            "  postage bench-code --json result.json"
+            "  postage check",
+            "  postage check --save-baseline main",
+            "  postage check --baseline main",
+            "  postage check --baseline main --limit 'raw:instructions<=+0.2%%'",
+            "  postage check 2000 --scenario 'raw*' --broker rabbitmq",
+            "  postage check --json result.json"
         })
 final class BenchCodeCommand extends LaunchingCommand {
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code postage bench}: measures throughput. */
 @Command(
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  postage bench",
             "  postage bench --broker rabbitmq --scenario classic --json results.json",
-            "  postage bench --from results.json --markdown throughput.md"
+            "  postage bench results.json --markdown throughput.md"
         })
 final class BenchCommand extends LaunchingCommand {
     private static final int MAX_PREFETCH = 65_535;
@@ -69,10 +70,11 @@ final class BenchCommand extends LaunchingCommand {
     @Option(names = "--markdown", paramLabel = "FILE", description = "Write a Markdown page with tables and a chart.")
     private Optional<Path> markdown = Optional.empty();
 
-    @Option(
-            names = "--from",
-            paramLabel = "FILE",
-            description = "Show results saved with --json instead of measuring; can be repeated.")
+    @Parameters(paramLabel = "FILE", description = "Results that were saved with --json, to show instead of measuring.")
+    private List<Path> saved = new ArrayList<>();
+
+    /** An older way to name those files. */
+    @Option(names = "--from", paramLabel = "FILE", hidden = true)
     private List<Path> from = new ArrayList<>();
 
     BenchCommand(Console console, Cleanup cleanup) {
@@ -82,15 +84,16 @@ final class BenchCommand extends LaunchingCommand {
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
         ThroughputWriter writer = new ThroughputWriter(console, json, markdown);
-        if (from.isEmpty()) {
+        saved.addAll(from);
+        if (saved.isEmpty()) {
             console.requireWritable(List.of(json, markdown));
             new ThroughputRun(settings(), scenarios, console, cleanup)
                     .measure(source.configuration(console), source.broker(), writer);
         } else if (json.isEmpty()) {
-            writer.writeSaved(from);
+            writer.writeSaved(saved);
         } else {
             throw new UsageException(
-                    "--json cannot be combined with --from, which measures nothing: use --markdown or leave it out");
+                    "--json cannot be combined with saved results, because nothing is measured: use --markdown or leave it out");
         }
         return (writer.failed() ? ExitCode.FAILED : ExitCode.WITHIN_LIMITS).code();
     }

@@ -9,12 +9,16 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * characters. Each command's own help has its full description.
  */
 final class CommandListHelp {
-    private static final String COMMANDS = """
-            Measure, check and report:
+    /** The three commands that most people need. */
+    static final String MAIN = """
               compare      Check what your branch costs, in any Maven or Gradle project
-              count        Measure the cost per message of any Java program
+              count        Measure a program, a service or JMH benchmarks
+              check        Measure the scenarios in postage.yaml and check their limits
+            """;
+
+    private static final String COMMANDS = MAIN + """
+            More commands:
               init         Measure a program and write a postage.yaml with limits for it
-              bench-code   Measure the scenarios in postage.yaml and check their limits
               read         Report the cost of tests and requests that the agent counted
               upgrade      Compare two releases of a library, or two commits
               top          Show a live table of what requests cost a running service
@@ -42,6 +46,7 @@ final class CommandListHelp {
                 UsageMessageSpec.SECTION_KEY_SYNOPSIS,
                 UsageMessageSpec.SECTION_KEY_DESCRIPTION,
                 UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                UsageMessageSpec.SECTION_KEY_FOOTER_HEADING,
                 UsageMessageSpec.SECTION_KEY_FOOTER));
     }
 }

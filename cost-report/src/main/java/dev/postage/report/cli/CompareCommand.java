@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compare",
         description = "Builds a Maven or Gradle project as it is now and at its merge base with another branch, and"
-                + " compares the cost of its tests, @MessageCost tests and scenarios. The project needs no setup."
+                + " compares the cost of its tests, JMH benchmarks and scenarios. The project needs no setup."
                 + " Arguments after '--' go to the build.",
         customSynopsis = "postage compare [REF] [OPTIONS] [-- BUILD ARGUMENTS]",
         sortOptions = false,

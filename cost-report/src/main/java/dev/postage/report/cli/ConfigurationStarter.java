@@ -76,7 +76,7 @@ final class ConfigurationStarter {
                 session.settings().clock(),
                 report.judged().stream().map(Judged::cost).toList());
         OutputFile.write(file, starter.text(each.compareTo(SLOW) > 0 && !plan.isService()));
-        console.err().println("Wrote " + FILE + ". Run 'postage bench-code' to check its limits.");
+        console.err().println("Wrote " + FILE + ". Run 'postage check' to check its limits.");
         List<String> variables = starter.variables();
         if (!variables.isEmpty()) {
             console.err()

@@ -23,16 +23,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "count",
         description =
-                "Measures the cost per message of any Java program that takes the number of messages as an argument,"
-                        + " or the cost per operation of JMH benchmarks.",
+                "Measures the cost per message of a program, per request of a service, or per operation of JMH benchmarks.",
         customSynopsis = "postage count [OPTIONS] -- PROGRAM",
         footer = {
             "  postage count -- -cp target/classes com.example.Import {n}",
+            "  postage count --baseline main -- -jar benchmarks.jar",
+            "  postage count --load './load.sh {port} {n}' -- -jar app.jar --port={port}",
             "  postage count --delivery 'com.example.Import#row' -- -jar app.jar --rows={n}",
             "  postage count --limit '*:objects<=12' -- -cp app.jar com.example.Import {n}",
-            "  postage count --sizes 10,20,40,80 -- -jar app.jar --rows={n} --width={size}",
-            "  postage count -- -jar benchmarks.jar Decode -p size=100",
-            "  postage count --load './load.sh {port} {n}' -- -jar app.jar --port={port}"
+            "  postage count --sizes 10,20,40,80 -- -jar app.jar --rows={n} --width={size}"
         })
 final class CountCommand extends LaunchingCommand {
 

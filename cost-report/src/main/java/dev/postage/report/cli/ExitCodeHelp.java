@@ -16,7 +16,7 @@ final class ExitCodeHelp {
 
     /** Adds the lists to the commands of this one. */
     static void add(CommandLine line) {
-        for (String judging : List.of("bench-code", "count", "report", "merge")) {
+        for (String judging : List.of("check", "count", "report", "merge")) {
             describe(
                     line,
                     judging,

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -66,9 +65,10 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
 
     /** The names of the commands that are not hidden. */
     static String commands(CommandLine command) {
-        return command.getSubcommands().entrySet().stream()
-                .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden())
-                .map(Map.Entry::getKey)
+        return command.getSubcommands().values().stream()
+                .filter(each -> !each.getCommandSpec().usageMessage().hidden())
+                .map(CommandLine::getCommandName)
+                .distinct()
                 .collect(Collectors.joining(", "));
     }
 
@@ -94,7 +94,9 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
     private static Set<String> options(CommandLine command) {
         Set<String> options = new TreeSet<>();
         for (OptionSpec option : command.getCommandSpec().options()) {
-            options.add(option.longestName());
+            if (!option.hidden()) {
+                options.add(option.longestName());
+            }
         }
         return options;
     }

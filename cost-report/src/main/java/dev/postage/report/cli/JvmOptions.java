@@ -32,7 +32,7 @@ final class JvmOptions {
             names = "--time-limit",
             paramLabel = "TIME",
             description = "The timeout for each run, such as 500ms, 60s or 5min. Default: 10min for a program"
-                    + " after '--', and the timeLimit in postage.yaml for a scenario.")
+                    + " after '--', 60s for a benchmark, and the timeLimit in postage.yaml for a scenario.")
     private Optional<Duration> timeLimit = Optional.empty();
 
     @Option(

@@ -3,6 +3,7 @@ package dev.postage.report.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -19,7 +20,7 @@ final class MetricHelp {
 
     /** Adds the lists to the subcommands of this command. */
     static void add(CommandLine line) {
-        for (CommandLine command : line.getSubcommands().values()) {
+        for (CommandLine command : Set.copyOf(line.getSubcommands().values())) {
             command.getCommandSpec().options().stream()
                     .filter(option -> option.paramLabel().contains("METRIC"))
                     .map(OptionSpec::completionCandidates)

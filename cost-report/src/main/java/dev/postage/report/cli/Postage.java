@@ -22,12 +22,13 @@ import picocli.CommandLine.Spec;
         name = "postage",
         description = {
             "Counts the instructions, objects and bytes that each message costs on the JVM.",
-            "See 'postage COMMAND --help' for details, 'postage --version' for the version."
+            "After a command, -h shows its usual options, and --help all of them."
         },
         mixinStandardHelpOptions = true,
         versionProvider = Postage.Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"Examples:", "  postage compare", "  postage count -- -cp app.jar com.example.Import {n}"})
+        footerHeading = "Examples:%n",
+        footer = {"  postage compare", "  postage count -- -cp app.jar com.example.Import {n}"})
 final class Postage implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -64,11 +65,7 @@ final class Postage implements Runnable {
         CommandLine line = new CommandLine(new Postage());
         List<Object> all = subcommands(console, cleanup);
         Optional<Object> named = all.stream()
-                .filter(command -> arguments.length > 0
-                        && command.getClass()
-                                .getAnnotation(Command.class)
-                                .name()
-                                .equals(arguments[0]))
+                .filter(command -> arguments.length > 0 && isCalled(command, arguments[0]))
                 .findFirst()
                 // it passes its arguments on to another subcommand
                 .filter(command -> !(command instanceof ReportCommand));
@@ -81,11 +78,16 @@ final class Postage implements Runnable {
         return configured(line, console);
     }
 
+    private static boolean isCalled(Object command, String word) {
+        Command declared = command.getClass().getAnnotation(Command.class);
+        return declared.name().equals(word) || List.of(declared.aliases()).contains(word);
+    }
+
     private static List<Object> subcommands(Console console, Cleanup cleanup) {
         return List.of(
                 new CompareCommand(console, cleanup),
-                new BenchCodeCommand(console, cleanup),
                 new CountCommand(console, cleanup),
+                new BenchCodeCommand(console, cleanup),
                 new InitCommand(console, cleanup),
                 new FlameCommand(console, cleanup),
                 new ReportCommand(console),
@@ -104,6 +106,7 @@ final class Postage implements Runnable {
         CommandListHelp.add(line);
         MetricHelp.add(line);
         ExitCodeHelp.add(line);
+        BriefHelp.add(line);
         Converters.register(line);
         FailureHandler failures = new FailureHandler(console);
         return line.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8))
@@ -118,7 +121,8 @@ final class Postage implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "no command given: use one of " + FailureHandler.commands(spec.commandLine()));
+                spec.commandLine(),
+                "no command given: use compare for a branch, count for a program, or check for a postage.yaml");
     }
 
     /** Reads the version that Maven recorded in the jar. */

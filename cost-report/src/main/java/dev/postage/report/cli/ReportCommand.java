@@ -29,19 +29,19 @@ import picocli.CommandLine.Unmatched;
         name = "report",
         description = {
             "Writes a self-contained HTML report: the cost per message, where it goes, and what grew.",
-            "With --json, it reads a result saved by bench-code, count or read. Otherwise it first measures the"
+            "FILE is a result that another command saved with --json. Without one, it first measures the"
                     + " scenarios in postage.yaml, or the program after '--'."
         },
         customSynopsis = {
-            "postage report --json FILE [--flame DIR] [-o FILE]",
-            "       postage report [OPTIONS OF bench-code] [--flame DIR] [-o FILE]",
-            "       postage report [OPTIONS OF count] [--flame DIR] [-o FILE] -- PROGRAM"
+            "postage report FILE [OPTIONS]",
+            "       postage report [OPTIONS] [OPTIONS OF check]",
+            "       postage report [OPTIONS] [OPTIONS OF count] -- PROGRAM"
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
             "  postage report -- -cp app.jar com.example.Import {n}",
-            "  postage report --json result.json -o report.html",
+            "  postage report result.json -o report.html",
             "  postage report --scenario 'raw*' --baseline main -o report.html"
         })
 final class ReportCommand implements Callable<Integer> {
@@ -58,11 +58,16 @@ final class ReportCommand implements Callable<Integer> {
             description = "The output file. Default: report.html.")
     private Path output = Path.of("report.html");
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Read this saved result instead of measuring.")
+    /** An older way to name the saved result. In all other commands, this option writes one. */
+    @Option(names = "--json", paramLabel = "FILE", hidden = true)
     private Optional<Path> json = Optional.empty();
 
+    /** In other commands, {@code --flame} writes a graph, so the help shows only the new name. */
+    @Option(names = "--flame", paramLabel = "DIR", hidden = true)
+    private Optional<Path> flamesByOldName = Optional.empty();
+
     @Option(
-            names = "--flame",
+            names = "--link-flames",
             paramLabel = "DIR",
             description = "Link to the flame graphs in this folder that are named SCENARIO*.html.")
     private Optional<Path> flames = Optional.empty();
@@ -77,24 +82,34 @@ final class ReportCommand implements Callable<Integer> {
     @Override
     public Integer call()
             throws ConfigurationException, DocumentException, LaunchException, IOException, InterruptedException {
-        Optional<Path> folder = flames.map(console.directory()::resolve);
+        Optional<Path> linked = flames.or(() -> flamesByOldName);
+        Optional<Path> folder = linked.map(console.directory()::resolve);
         if (folder.isPresent() && !Files.isDirectory(folder.get())) {
-            throw new UsageException(
-                    "--flame " + flames.get() + " is not a folder. Name the folder that holds the flame graphs");
+            throw new UsageException(linked.get() + " is not a folder. Name the folder that holds the flame graphs");
         }
-        if (json.isPresent() && !measuring.isEmpty()) {
-            throw new UsageException("'" + measuring.get(0)
-                    + "' is for a new measurement, but --json names a saved one. Leave out one of them");
+        Optional<Path> saved = json.or(this::takeSavedResult);
+        if (saved.isPresent() && !measuring.isEmpty()) {
+            throw new UsageException("'" + measuring.get(0) + "' is for a new measurement, but " + saved.get()
+                    + " is a saved one. Leave out one of them, or combine several results with 'postage merge'");
         }
         Path page = console.directory().resolve(output);
         OutputFile.require(page);
-        ReportDocument report = json.isPresent() ? new ReportFiles(console.directory()).read(json.get()) : measured();
+        ReportDocument report = saved.isPresent() ? new ReportFiles(console.directory()).read(saved.get()) : measured();
         OutputFile.write(page, HtmlReport.render(report, FlameLinks.links(folder, page, report)));
         console.err().println("Wrote " + output);
         return report.exitCode();
     }
 
-    /** Runs bench-code or count with the arguments that this command does not know. */
+    /** Any other first argument is an option, the number of messages or part of a program. */
+    private Optional<Path> takeSavedResult() {
+        List<String> names =
+                PositionalArguments.of(spec.commandLine(), measuring).names();
+        return names.isEmpty() || names.get(0).matches("-.*|[0-9]+")
+                ? Optional.empty()
+                : Optional.of(Path.of(measuring.remove(0)));
+    }
+
+    /** Runs check or count with the arguments that this command does not know. */
     private ReportDocument measured()
             throws ConfigurationException, LaunchException, IOException, InterruptedException {
         PositionalArguments typed = PositionalArguments.of(spec.commandLine(), measuring);
@@ -103,7 +118,7 @@ final class ReportCommand implements Callable<Integer> {
             words.add(0, "--lines");
         }
         if (typed.program().isEmpty()) {
-            BenchCodeCommand scenarios = parsed("bench-code", words).getCommand();
+            BenchCodeCommand scenarios = parsed("check", words).getCommand();
             return scenarios.written(EXAMPLE).document();
         }
         words.add("--");

@@ -60,14 +60,12 @@ final class ReportOptions {
     @Option(
             names = "--save-baseline",
             paramLabel = "NAME",
-            description = "Save the costs as this baseline: a text file in baselines/, to be committed.")
+            description =
+                    "Save the costs as this baseline: a text file in baselines/, to be committed. If it exists, show what has changed.")
     private Optional<String> savedBaseline = Optional.empty();
 
-    @Option(
-            names = "--renew-baseline",
-            paramLabel = "NAME",
-            description = "Measure, show what has changed since this baseline was saved, and save it again. Use this"
-                    + " after a Java upgrade, or to accept a higher cost.")
+    /** An older name of {@code --save-baseline}, which requires that the baseline exists. */
+    @Option(names = "--renew-baseline", paramLabel = "NAME", hidden = true)
     private Optional<String> renewedBaseline = Optional.empty();
 
     @Option(
@@ -141,7 +139,8 @@ final class ReportOptions {
                 verbose.writer(session.console()).to(Format.JSON, json).to(Format.MARKDOWN, markdown),
                 baselines,
                 saved,
-                renewedBaseline.isPresent());
+                renewedBaseline.isPresent()
+                        || (compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get())));
         return new Gate(
                 session,
                 compared,
@@ -153,6 +152,11 @@ final class ReportOptions {
                 timed.isSet(),
                 lineRun(saved.isPresent()),
                 writer);
+    }
+
+    private static boolean replaces(Baselines baselines, String name) throws IOException {
+        baselines.requireWritable(name);
+        return baselines.read(name).exists();
     }
 
     private LineRun lineRun(boolean saves) {

@@ -37,7 +37,7 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
     /** @param slow whether a run takes so long that the usual time limit may be too short */
     String text(boolean slow) {
         List<String> lines = new ArrayList<>(List.of(
-                "# Cost limits per message. 'postage bench-code' measures the scenarios and fails if a limit is"
+                "# Cost limits per message. 'postage check' measures the scenarios and fails if a limit is"
                         + " broken.",
                 "schema: 2"));
         JavaArguments words = new JavaArguments(plan.program().words());

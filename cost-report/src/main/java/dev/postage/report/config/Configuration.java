@@ -54,7 +54,12 @@ public record Configuration(
         scenarios = List.copyOf(scenarios);
     }
 
-    /** A configuration with a fixed number of jobs. */
+    /**
+     * A configuration with a fixed number of jobs.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Configuration(
             Path file,
             long messages,

@@ -56,7 +56,12 @@ public record Cost(
         uncountedCalls = List.copyOf(uncountedCalls);
     }
 
-    /** A cost without sizes. */
+    /**
+     * A cost without sizes.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Cost(
             Scenario scenario,
             Figures figures,
@@ -120,7 +125,12 @@ public record Cost(
                 LineCosts.NONE);
     }
 
-    /** A cost without a spread. */
+    /**
+     * A cost without a spread.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Cost(
             Scenario scenario,
             Figures figures,

@@ -98,7 +98,12 @@ public sealed interface Exactness {
             controlled = List.copyOf(controlled);
         }
 
-        /** A comparison of anything but the middle of runs. */
+        /**
+         * A comparison of anything but the middle of runs.
+         *
+         * @deprecated kept only for released callers; use the constructor that takes every component
+         */
+        @Deprecated
         public Comparison(
                 int measurements, int jvms, OptionalLong deliveries, OptionalLong run, List<Long> controlled) {
             this(measurements, jvms, deliveries, run, controlled, OptionalLong.empty());

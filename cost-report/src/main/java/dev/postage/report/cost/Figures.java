@@ -23,7 +23,12 @@ public record Figures(long messages, Counts steady, Counts cold, Counts run, Lis
         metrics = List.copyOf(metrics);
     }
 
-    /** Totals of the standard metrics alone. */
+    /**
+     * Totals of the standard metrics alone.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Figures(long messages, Counts steady, Counts cold, Counts run) {
         this(messages, steady, cold, run, MetricId.standard());
     }

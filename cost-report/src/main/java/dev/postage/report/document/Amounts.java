@@ -35,7 +35,12 @@ public record Amounts(
         }
     }
 
-    /** Amounts of the standard metrics alone. */
+    /**
+     * Amounts of the standard metrics alone.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Amounts(Amount instructions, Amount blocks, Amount bytes) {
         this(instructions, blocks, bytes, Collections.emptySortedMap());
     }

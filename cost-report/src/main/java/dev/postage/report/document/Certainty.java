@@ -70,7 +70,12 @@ public record Certainty(
             Optional<Linearity> linearity,
             OptionalLong middle,
             Optional<Windows> windows) {
-        /** A proof that found no difference between windows. */
+        /**
+         * A proof that found no difference between windows.
+         *
+         * @deprecated kept only for released callers; use the constructor that takes every component
+         */
+        @Deprecated
         public Proof(
                 long measurements,
                 long jvms,

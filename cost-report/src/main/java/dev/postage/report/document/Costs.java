@@ -41,7 +41,12 @@ public record Costs(
         }
     }
 
-    /** Costs of messages that handed nothing over. */
+    /**
+     * Costs of messages that handed nothing over.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Costs(
             Unit unit,
             long messages,

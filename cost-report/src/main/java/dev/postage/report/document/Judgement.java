@@ -39,7 +39,12 @@ public record Judgement(
         @OmittedIfEmpty List<Verdict.Obstacle> obstacles,
         @OmittedIfEmpty List<MethodGrowth> grownOwnMethods) {
 
-    /** A judgement that does not tell the program's own methods from others. */
+    /**
+     * A judgement that does not tell the program's own methods from others.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Judgement(
             Word verdict,
             Optional<Earlier> baseline,
@@ -96,7 +101,12 @@ public record Judgement(
             @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
             boolean dateCorrected) {
 
-        /** A baseline whose date was not corrected. */
+        /**
+         * A baseline whose date was not corrected.
+         *
+         * @deprecated kept only for released callers; use the constructor that takes every component
+         */
+        @Deprecated
         public Earlier(String name, Optional<Amounts> steady, Optional<Counts> cold, Optional<OtherBuild> otherBuild) {
             this(name, steady, cold, otherBuild, false);
         }

@@ -53,7 +53,12 @@ public record Measured(
         fingerprint = Redaction.entries(fingerprint);
     }
 
-    /** A scenario without sizes. */
+    /**
+     * A scenario without sizes.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Measured(
             String name,
             Optional<Loop> loop,
@@ -83,7 +88,12 @@ public record Measured(
                 Optional.empty());
     }
 
-    /** A scenario without details on its metrics. */
+    /**
+     * A scenario without details on its metrics.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Measured(
             String name,
             Optional<Loop> loop,

@@ -49,7 +49,12 @@ public record ReportDocument(
         fingerprint = Redaction.entries(fingerprint);
     }
 
-    /** A report without timings. */
+    /**
+     * A report without timings.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public ReportDocument(
             int schema,
             int exitCode,
@@ -61,7 +66,12 @@ public record ReportDocument(
         this(schema, exitCode, fingerprint, scenarios, surcharges, upgrade, suites, List.of());
     }
 
-    /** A report on scenarios alone. */
+    /**
+     * A report on scenarios alone.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public ReportDocument(
             int schema,
             int exitCode,

@@ -28,7 +28,12 @@ public record Inputs(
         others = Map.copyOf(others);
     }
 
-    /** Inputs that are all part of the fingerprint. */
+    /**
+     * Inputs that are all part of the fingerprint.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Inputs(SortedMap<String, Optional<String>> variables, Optional<String> standardInput) {
         this(variables, standardInput, Map.of());
     }

@@ -68,7 +68,12 @@ public record ScenarioPlan(
         clock = load.isPresent() ? Clock.REAL : clock;
     }
 
-    /** A scenario without sizes. */
+    /**
+     * A scenario without sizes.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public ScenarioPlan(
             String name,
             Program program,
@@ -122,7 +127,12 @@ public record ScenarioPlan(
                 Optional.empty());
     }
 
-    /** A scenario that requests no metrics. */
+    /**
+     * A scenario that requests no metrics.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public ScenarioPlan(
             String name,
             Program program,
@@ -149,7 +159,12 @@ public record ScenarioPlan(
         this(name, program, deliveryPoints, inside, excluded, threads, clock, follows, 0);
     }
 
-    /** A scenario with the real clock. */
+    /**
+     * A scenario with the real clock.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public ScenarioPlan(
             String name,
             Program program,

@@ -61,7 +61,7 @@ public final class BenchmarkRuns {
                 : requested;
     }
 
-    /** The series with the N of a benchmark's baseline, if it has one. The JVMs that saved it can stand in for all but one. */
+    /** The series with the N of a benchmark's baseline, if it has one. One JVM is then enough, since several agreed when it was saved. */
     static RunSeries following(RunSeries requested, PlannedScenario planned) {
         boolean oneJvm = planned.scenario().expectation() == Expectation.OPEN
                 && !requested.confirmed()
@@ -89,11 +89,12 @@ public final class BenchmarkRuns {
                 series.lines());
     }
 
-    /** The first operation also loads classes, so the second decides. The set-up of a batch is not counted, and may be slow. */
+    /** The first operation also loads classes, so the second decides. Work that is not counted may be slow: the set-up of a batch, and tasks for other threads. */
     private static long lengthAfter(Run trial, BenchmarkCase benchmark) {
+        boolean handsOver = trial.handovers().values().stream().anyMatch(work -> work.tasks() > 0);
         return lengthFor(
                 trial.measured().total().minus(trial.beginnings().get(1L).total()),
-                benchmark.runsInBatches() ? FEW : 1_000);
+                benchmark.runsInBatches() || handsOver ? FEW : 1_000);
     }
 
     /** @param most a power of ten */

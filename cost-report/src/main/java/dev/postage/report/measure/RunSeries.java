@@ -33,7 +33,12 @@ public record RunSeries(
         }
     }
 
-    /** A series that may rest on a single JVM or measurement. */
+    /**
+     * A series that may rest on a single JVM or measurement.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RunSeries(List<Long> deliveries, boolean prove, int measurements, boolean oneJvm) {
         this(deliveries, prove, measurements, oneJvm, false, false, LineRun.NEVER);
     }

@@ -63,7 +63,12 @@ public record Run(
         uncountedMetrics = Collections.unmodifiableSortedMap(new TreeMap<>(uncountedMetrics));
     }
 
-    /** A run that knows only the totals of the threads that are not selected. */
+    /**
+     * A run that knows only the totals of the threads that are not selected.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Run(
             long n,
             long deliveries,
@@ -102,7 +107,12 @@ public record Run(
                 Peers.NONE);
     }
 
-    /** A run of the standard metrics that handed nothing over to other threads. */
+    /**
+     * A run of the standard metrics that handed nothing over to other threads.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Run(
             long n,
             long deliveries,
@@ -134,7 +144,12 @@ public record Run(
                 MethodWork.UNKNOWN);
     }
 
-    /** A run whose middle is not known. */
+    /**
+     * A run whose middle is not known.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public Run(
             long n,
             long deliveries,

@@ -28,7 +28,12 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
         disturbed = List.copyOf(disturbed);
     }
 
-    /** A set in which each run had its own JVM. */
+    /**
+     * A set in which each run had its own JVM.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, List<Run> disturbed) {
         this(runs, further, controls, disturbed, false);
     }

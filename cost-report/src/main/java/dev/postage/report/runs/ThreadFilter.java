@@ -33,7 +33,12 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
         deliverers = deliverers.map(Set::copyOf);
     }
 
-    /** Selects threads by name only. */
+    /**
+     * Selects threads by name only.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public ThreadFilter(List<Glob> globs) {
         this(globs, Optional.empty());
     }

@@ -5,6 +5,9 @@ import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.Operations;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +20,33 @@ final class ChanceGrowth {
     /** If any JVM exceeds the limit by more than this fraction of the cost, the variation itself needs a look. */
     private static final int MOST_EXCESS_DIVISOR = 10;
 
+    /** A benchmark whose count varies by more than this fraction of the cost is erratic. It equals the default limit on instructions. */
+    private static final int ERRATIC_DIVISOR = 20;
+
     private ChanceGrowth() {}
+
+    /**
+     * Waives a benchmark's default limit on a count that was erratic in the baseline. Observed: benchmarks that spin until their
+     * own thread answers varied by 15 and 78 %, and the same code then counted up to four times as much.
+     */
+    static LimitCheck waivedIfErratic(LimitCheck check, Recorded before) {
+        MetricId limited = check.limit().measure().id();
+        // the estimate follows the instructions
+        MetricId metric = limited.type().isTime() ? Metric.INSTRUCTIONS : limited;
+        if (DefaultLimits.isLenient(check.limit())
+                && limited.type().isBuiltIn()
+                && !limited.type().isTime()) {
+            // these allow for their own spread
+            return check;
+        }
+        boolean erratic = before.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
+                && before.spread().width(metric) > metric.of(before.figures().steady()) / ERRATIC_DIVISOR;
+        return erratic && check.isDefault() && (check.outcome() == LimitCheck.Outcome.BROKEN || check.undecided())
+                ? check.waived(
+                        "The default limit on " + limited.displayName()
+                                + " is waived, because this count varied by over 5 % in the baseline. Use JMH for a benchmark that waits for other threads.")
+                : check;
+    }
 
     /** Like {@link #waived}, if the baseline has recorded work on other threads. Earlier releases recorded none, so their verdicts stand. */
     static Judged waivedIfRacing(Judged judged) {

@@ -87,7 +87,7 @@ public final class Judge {
                         row -> new Failed(
                                 row.scenario(),
                                 "it was measured in '" + baseline.orElseThrow().name()
-                                        + "', but handled no request successfully this time. Check the load, or renew the baseline if this is intended"))
+                                        + "', but handled no request successfully this time. Check the load, or save the baseline again if this is intended"))
                 .toList();
     }
 

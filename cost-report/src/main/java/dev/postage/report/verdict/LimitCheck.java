@@ -23,7 +23,12 @@ public record LimitCheck(
         Outcome outcome,
         Optional<String> waiver,
         Optional<Classes> classes) {
-    /** A check of an amount. */
+    /**
+     * A check of an amount.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public LimitCheck(
             Limit limit,
             Amount actual,

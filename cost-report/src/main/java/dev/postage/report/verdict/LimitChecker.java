@@ -75,7 +75,9 @@ final class LimitChecker {
         LimitCheck check = conclusive
                 ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
                 : new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
-        return DefaultLimits.waivedIfFaster(TimerWork.excused(check, comparable.get(), cost), comparable.get(), cost);
+        LimitCheck excused =
+                ChanceGrowth.waivedIfErratic(TimerWork.excused(check, comparable.get(), cost), comparable.get());
+        return DefaultLimits.waivedIfFaster(excused, comparable.get(), cost);
     }
 
     /** How much of a whole run's growth may be due to another release of Postage. The steady cost is not affected. */

@@ -14,7 +14,12 @@ import java.util.Optional;
  */
 public record MethodGrowth(MethodKey method, Counts before, Counts now, Optional<MethodKey> earlier) {
 
-    /** A method that has not been renamed. */
+    /**
+     * A method that has not been renamed.
+     *
+     * @deprecated kept only for released callers; use the constructor that takes every component
+     */
+    @Deprecated
     public MethodGrowth(MethodKey method, Counts before, Counts now) {
         this(method, before, now, Optional.empty());
     }

@@ -20,6 +20,7 @@ final class PackageSummaryTest {
     private static final MethodKey FACTORY = new MethodKey("com.acme.Order", "copy", "()V");
 
     /** An entry with one method and one type in each of so many packages of a library. */
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static Recorded withPackages(int packages) {
         TreeMap<MethodKey, Counts> methods = new TreeMap<>();
         TreeMap<String, Allocation> types = new TreeMap<>();
@@ -35,6 +36,7 @@ final class PackageSummaryTest {
                 types);
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static Recorded service(Counts accessor) {
         Recorded frameworks = withPackages(61);
         TreeMap<MethodKey, Counts> methods = new TreeMap<>(frameworks.methods());

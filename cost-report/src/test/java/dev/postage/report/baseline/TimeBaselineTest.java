@@ -137,6 +137,7 @@ final class TimeBaselineTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void detectsATruncatedOldTreeWhenComparedWithATimedOne() {
         Counts counts = new Counts(5, 0, 0);
         Counts timed = counts.plus(TIME.counts(70));

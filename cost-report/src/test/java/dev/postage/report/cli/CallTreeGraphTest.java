@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class CallTreeGraphTest {
     @Test
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void refusesASavedTreeThatLacksTheMetric(@TempDir Path folder) throws IOException {
         CallTreeBuilder calls = new CallTreeBuilder();
         calls.add(calls.call(-1, new MethodKey("app.Till", "handle", "()V")), new Counts(10, 0, 0));

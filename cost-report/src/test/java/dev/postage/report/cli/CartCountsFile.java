@@ -73,6 +73,7 @@ final class CartCountsFile {
     }
 
     /** @param platform replaces or adds entries of the fingerprint */
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     static RawCounts file(List<PointCounts> points, CodeCounts code, Map<String, String> platform) {
         TreeMap<String, String> conditions =
                 new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics"));

@@ -39,7 +39,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
     @Test
     void namesWhatWasNotCheckedAndFailsOnlyOnRequest() throws IOException {
         build(HEAVIER.replace("19", "7"), TESTS.replace("200", "201"));
-        String sums = "1 pass, 1 not checked; checked tests ran 1 of 2 changed methods";
+        String sums = "1 pass, 1 cannot tell (not checked); checked tests ran 1 of 2 changed methods";
 
         assertThat(check(0))
                 .contains(sums, "no checked test ran it: Unused.tax(Main.java:2)", "has changed: SkuTest.two");
@@ -56,10 +56,10 @@ final class ReadAccountTest extends BuiltProjectFixture {
         check(0);
 
         build(HEAVIER, ALL_EDITED);
-        assertThat(check(4)).contains("NOTHING WAS CHECKED", "2 not checked; checked tests ran 0 of 1");
+        assertThat(check(4)).contains("NOTHING WAS CHECKED", "2 cannot tell (not checked); checked tests ran 0 of 1");
 
         turnIntoVersion5();
-        assertThat(check(0)).contains("2 not checked");
+        assertThat(check(0)).contains("2 cannot tell (not checked)");
         assertThat(read(1, counts(), "--baseline", "main", "--require-checked").err())
                 .contains("needs a baseline that lists all");
     }
@@ -69,12 +69,12 @@ final class ReadAccountTest extends BuiltProjectFixture {
         thrown = 1;
         build(MAIN, TESTS);
 
-        assertThat(check(4)).contains("because every test is failing", "2 not checked");
+        assertThat(check(4)).contains("because every test is failing", "2 cannot tell (not checked)");
         read(4, counts(), "--limit", "*:objects<=1");
         read(0, counts());
 
         turnIntoVersion5();
-        assertThat(check(0)).contains("2 not checked");
+        assertThat(check(0)).contains("2 cannot tell (not checked)");
     }
 
     @Test

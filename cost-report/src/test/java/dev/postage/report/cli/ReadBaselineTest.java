@@ -22,12 +22,13 @@ final class ReadBaselineTest extends ReadCommandFixture {
     void comparesWithABaseline() throws IOException {
         read(0, "--strict", "--save-baseline", "main");
         Golden.matches("cli/read-baseline.txt", Files.readString(folder.resolve("baselines/main.tests")));
-        assertThat(read(0, "--baseline", "main").out()).contains("vs. main", "same", "3 pass, 1 not checked");
+        assertThat(read(0, "--baseline", "main").out())
+                .contains("vs. main", "same", "3 pass, 1 cannot tell (not checked)");
 
         write("two.counts", "17.0.15+6", List.of(), again(640), once("removes", "()V", 73), once("isNew", "()V", 5));
         assertThat(read(3, "--baseline", "main").out())
                 .contains("Broken limits", "+11.8 %", "growth was not checked: shop.CartTest.isNew.")
-                .contains("5 tests and listeners: 3 pass, 1 over a limit, 1 not checked (exit code 3)");
+                .contains("5 tests and listeners: 3 pass, 1 fail, 1 cannot tell (not checked) (exit code 3)");
         read(0, "--baseline", "main", "--limit", "*:instructions<=+12%");
     }
 

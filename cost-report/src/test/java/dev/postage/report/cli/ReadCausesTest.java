@@ -297,7 +297,7 @@ final class ReadCausesTest extends ReadCommandFixture {
         counts(edited, 60, test -> test == 0 ? 110_000 : 10_000, 0);
         check(3);
         counts(edited, 60, test -> test == 0 ? 50_000 : 10_000, 0);
-        assertThat(check(0)).contains("the only one that grew", "1 not checked");
+        assertThat(check(0)).contains("the only one that grew", "1 cannot tell (not checked)");
 
         String version5 = text("baselines/main.tests")
                 .replace("version 6", "version 5")

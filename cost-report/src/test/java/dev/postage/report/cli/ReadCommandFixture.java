@@ -41,6 +41,7 @@ abstract class ReadCommandFixture {
         write(name, jdk, failed, List.of(), List.of(points));
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void write(
             String name,
             String jdk,

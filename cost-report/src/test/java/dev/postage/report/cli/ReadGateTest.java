@@ -109,7 +109,7 @@ final class ReadGateTest extends ReadCommandFixture {
         assertThat(run(0, "merge", "a=x.json", "b=x.json", "-o", "x.html", "--code-quality", "lab.json")
                         .out())
                 .containsOnlyOnce("Cart.java:2")
-                .contains("2 with a notice");
+                .contains("2 notices");
         assertThat(text("x.md")).containsSubsequence("Cart.java:2", "<details>");
         assertThat(text("x.html")).contains("Cart.java:2");
         assertThat(text("lab.json")).contains("\"info\"");
@@ -163,7 +163,7 @@ final class ReadGateTest extends ReadCommandFixture {
         counts("again.counts", HEAVIER, costs(10_000), costs(10_000));
         assertThat(check(0, "--rerun", "again.counts")).contains("when it ran again");
         counts("again.counts", HEAVIER, costs(10_000));
-        assertThat(check(3, "--rerun", "again.counts")).contains("1 over a limit");
+        assertThat(check(3, "--rerun", "again.counts")).contains("1 fail");
         counts("again.counts", SAME, costs(10_000), costs(10_000));
         check(1, "--rerun", "again.counts");
     }

@@ -31,14 +31,14 @@ final class ReadOutputTest extends ReadCommandFixture {
         Golden.matches(
                 "cli/read-merged-old.txt", run(3, "merge", stored.toString()).out());
         run(3, "report", "--json", stored.toString());
-        assertThat(text("report.html")).contains("Suite.repeats", "1 over a limit");
+        assertThat(text("report.html")).contains("Suite.repeats", "1 fail");
     }
 
     @Test
     void aStoredReportOfSchema2KeepsTheVerdictOfItsSuite() {
         String stored = STORED.resolve("merged-schema-2.json").toAbsolutePath().toString();
 
-        assertThat(run(3, "merge", stored).out()).contains("Suite.repeats", "1 over a limit");
+        assertThat(run(3, "merge", stored).out()).contains("Suite.repeats", "1 fail");
     }
 
     @Test
@@ -91,7 +91,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .startsWith("Broken limits in tests")
                 .contains("CartTest.removes (21)")
                 .endsWith(
-                        "4 scenarios: 2 pass, 2 without limits; 8 tests and listeners in 2 suites: 1 over a limit, 7 without limits (exit code 3)\n");
+                        "4 scenarios: 4 pass (no limits: 2); 8 tests and listeners in 2 suites: 7 pass (no limits), 1 fail (exit code 3)\n");
         assertThat(TerminalReport.render(ReportDocument.read(text("all.json")), false))
                 .isEqualTo(table);
         assertThat(text("all.xml")).contains("tests=\"6\" failures=\"1\" errors=\"0\"", "shop.CartTest.removes");

@@ -227,7 +227,7 @@ final class ReadRequestsTest extends ReadCommandFixture {
                 .containsPattern(" 2 +2,000 ")
                 .doesNotContain("3,000", ", first run");
         run(0, "merge", "result.json");
-        assertThat(output(0, counts, "--limit", "*:cold.objects<=1")).contains("1 not checked");
+        assertThat(output(0, counts, "--limit", "*:cold.objects<=1")).contains("1 cannot tell (not checked)");
     }
 
     @Test

@@ -22,7 +22,7 @@ final class ReportCommandTest {
             Files.createFile(flames.resolve(name));
         }
         TestConsole console = new TestConsole(folder, Map.of());
-        int code = console.execute("report", "--json", RESULT.toString(), "--flame", "flame graphs", "-o", "page.html");
+        int code = console.execute("report", RESULT.toString(), "--link-flames", "flame graphs", "-o", "page.html");
         assertThat(console.err()).isEqualTo("Wrote page.html\n");
         assertThat(code).as("exit code of the measurement").isEqualTo(3);
         assertThat(folder.resolve("page.html"))

@@ -164,6 +164,7 @@ final class ReviewOutputTest {
                 Optional.empty());
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private Measured failed(String name, LineCost... lines) {
         return new Measured(
                 name,

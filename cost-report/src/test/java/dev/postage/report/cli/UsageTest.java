@@ -16,11 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 final class UsageTest {
     private static final String CONFIGURATION = """
@@ -108,6 +110,8 @@ final class UsageTest {
             "report -o page.html --scenario nothing*",
             "report -o page.html --bar",
             "report --json result.json -- app.Main {n}",
+            "report result.json other.json",
+            "count -- -h",
             "report --scenario raw -- app.Main {n}",
             "report -- app.Main",
             "profile",
@@ -180,12 +184,42 @@ final class UsageTest {
     }
 
     @Test
+    void briefHelpShowsAFewOptionsThatExistAndAnExample() throws Exception {
+        StringBuilder report = new StringBuilder();
+        Map<String, CommandLine> commands =
+                Postage.commandLine(Console.ofProcess(), new Cleanup()).getSubcommands();
+        List<String> names = commands.keySet().stream()
+                .filter(name -> commands.get(name).getCommandSpec().mixinStandardHelpOptions())
+                .toList();
+        for (String name : Stream.concat(Stream.of(""), names.stream()).toList()) {
+            TestConsole console = console();
+            assertThat(console.execute((name + " -h").strip().split(" ")))
+                    .as(name)
+                    .isZero();
+            assertThat(console.out().lines())
+                    .hasSizeLessThanOrEqualTo(24)
+                    .anyMatch(line -> line.startsWith("  postage "))
+                    .filteredOn(line -> line.startsWith("  -"))
+                    .allSatisfy(line -> assertThat(commands.get(name)
+                                    .getCommandSpec()
+                                    .findOption(line.strip().split(" ", 2)[0]))
+                            .isNotNull());
+            report.append("$ postage ")
+                    .append((name + " -h").strip())
+                    .append('\n')
+                    .append(console.out());
+        }
+        assertThat(names).contains("compare", "count", "check", "bench-code", "read");
+        Golden.matches("cli/brief-help.txt", report.toString());
+    }
+
+    @Test
     void helpShowsOptionsExitCodesAndExamples() throws Exception {
         StringBuilder report = new StringBuilder();
         for (String command : List.of(
                 "--help",
                 "compare --help",
-                "bench-code --help",
+                "check --help",
                 "count --help",
                 "report --help",
                 "init --help",

@@ -60,7 +60,7 @@ final class OneJvmTest {
         assertThat(cost(one).repeatable()).isTrue();
         assertThat(cost(one).exact()).isFalse();
         assertThat(cost(one.with(run(0))).exact()).isTrue();
-        assertThat(label(cost(one))).isEqualTo("one JVM");
+        assertThat(label(cost(one))).isEqualTo("unconfirmed, one JVM");
         assertThat(label(cost(one.with(run(0))))).isEqualTo("exact");
     }
 
@@ -75,14 +75,14 @@ final class OneJvmTest {
         Cost cost = cost(RunSet.within(run(5_000), DELIVERIES).with(run(5_000)));
 
         assertThat(cost.exact()).isFalse();
-        assertThat(label(cost)).isEqualTo("not linear");
+        assertThat(label(cost)).isEqualTo("varies, not linear");
         Windows windows = cost.windows().orElseThrow();
         assertThat(windows.middle().minus(windows.secondHalf())).isEqualTo(new Counts(5_000, 0, 0));
     }
 
     @Test
     void oneInstructionMoreInAWindowIsNotCalledNonLinear() throws Exception {
-        assertThat(label(cost(RunSet.within(run(1), DELIVERIES).with(run(1))))).isEqualTo("repeatable");
+        assertThat(label(cost(RunSet.within(run(1), DELIVERIES).with(run(1))))).isEqualTo("varies, negligibly");
     }
 
     @Test

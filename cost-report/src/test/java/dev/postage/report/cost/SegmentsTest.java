@@ -59,6 +59,7 @@ final class SegmentsTest {
     /** Each is between two moments at which the agent reads its counters. */
     @ParameterizedTest
     @ValueSource(longs = {1, 600, 1100, 1700, 2000})
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void detectsADisturbanceInAnySegment(long delivery) throws RunException {
         Run calm = run(2000, consumer(100, 1, 16));
         Tally more = run(1, consumer(7, 0, 0)).measured();

@@ -110,8 +110,7 @@ final class BenchmarksIT {
                         "IllegalStateException: out of stock",
                         "did not finish within 20",
                         "@Group of 2 threads",
-                        "1 over a limit",
-                        "3 failed");
+                        "4 fail (error: 3)");
         assertThat(rows(project)).containsExactly("shop.Bench#works: 1000 operations, 1.0 objects, 32.0 bytes");
     }
 
@@ -127,6 +126,18 @@ final class BenchmarksIT {
         assertThat(project.run("count --baseline main --json out.json").ends(0).out())
                 .contains("improved");
         assertThat(rows(project)).containsExactly("shop.Bench#spins: 100 operations, 0.0 objects, 0.0 bytes");
+    }
+
+    @Test
+    void measuresFewOperationsIfTheyHandTheirWorkToAnotherThread() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        project.compile("""
+                final java.util.concurrent.ExecutorService pool = java.util.concurrent.Executors.newSingleThreadExecutor();
+                @Benchmark public Object waits() throws Exception { return pool.submit(() -> new long[1_000_000]).get(); }
+                """, "");
+
+        assertThat(project.run("count --json out.json").ends(0).out()).contains("--follow");
+        assertThat(rows(project)).singleElement().asString().startsWith("shop.Bench#waits: 10 operations");
     }
 
     @Test
@@ -175,7 +186,7 @@ final class BenchmarksIT {
         project.compile(
                 ARRAYS.formatted("if (arrays == 5) for (int i = 0; i < 10; i++) hole.consume(new long[1]);"), "");
         assertThat(CommandLineRun.of(folder, "bench-code", "--no-lines").ends(3).out())
-                .contains("objects<=5 ", "1 pass", "1 over a limit");
+                .contains("objects<=5 ", "1 pass", "1 fail");
 
         Files.writeString(file, Files.readString(file).replace("arrays=5", "arrays=6"));
         assertThat(CommandLineRun.of(folder, "bench-code").ends(2).err())

@@ -116,10 +116,6 @@ final class CompareBenchmarksIT {
                 folder, RememberingMaven.install(home), console -> console.execute(command.split(" ")));
 
         assertThat(run.ends(3).out())
-                .contains(
-                        "shop.Bench#records",
-                        "TimeWindowMax.record(TimeWindowMax.java:69)",
-                        "1 pass",
-                        "1 over a limit");
+                .contains("shop.Bench#records", "TimeWindowMax.record(TimeWindowMax.java:69)", "1 pass", "1 fail");
     }
 }

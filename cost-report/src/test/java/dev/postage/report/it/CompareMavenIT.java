@@ -104,7 +104,7 @@ final class CompareMavenIT {
         shop.till("core", MANY);
         shop.till("tool", MANY);
 
-        assertThat(shop.compareIn("app/src").ends(3).out()).contains("Till.add(Till.java:4)", "1 over a limit");
+        assertThat(shop.compareIn("app/src").ends(3).out()).contains("Till.add(Till.java:4)", "1 fail");
     }
 
     @Test
@@ -168,7 +168,7 @@ final class CompareMavenIT {
         plugins("tool", "");
         plugins("app", onJava25);
         shop.till("tool", MANY);
-        assertThat(shop.compareIn(".").ends(3).out()).contains("Both ran on Java 25", "1 pass, 1 over a limit");
+        assertThat(shop.compareIn(".").ends(3).out()).contains("Both ran on Java 25", "1 pass, 1 fail");
     }
 
     @Test

@@ -86,7 +86,7 @@ final class DeployedServiceIT {
         assertThat(count(30, "--limit", "*:objects<=100000", "--no-lines")
                         .ends(4)
                         .out())
-                .contains("books POST /orders", "Table#large", "2 pass, 2 not comparable");
+                .contains("books POST /orders", "Table#large", "2 pass, 2 cannot tell (not comparable)");
     }
 
     @Test
@@ -99,7 +99,7 @@ final class DeployedServiceIT {
         assertThat(count(30, "--limit", "* POST *:objects<=100000", "--no-lines")
                         .ends(4)
                         .out())
-                .contains("books (background)", "Table#large", "2 pass, 2 not comparable");
+                .contains("books (background)", "Table#large", "2 pass, 2 cannot tell (not comparable)");
     }
 
     private CommandLineRun count(int messages, String... options) throws IOException {

@@ -77,7 +77,7 @@ final class GateIT {
                 .ends(3);
         assertThat(folder.resolve("result.md"))
                 .content()
-                .startsWith("### \u274c Postage, 1 scenario: 1 over a limit\n")
+                .startsWith("### \u274c Postage, 1 scenario: 1 fail\n")
                 .contains("| objects | 1.0 | 2.0 | +1.0 | +100.0 % |")
                 .contains("| `" + Effort.class.getName() + ".handle(int, int)` |");
         assertThat(folder.resolve("summary.md")).hasContent("\n" + Files.readString(folder.resolve("result.md")));
@@ -86,7 +86,7 @@ final class GateIT {
 
     @Test
     void aRatchetTellsShrinkingFromGrowing() throws Exception {
-        assertThat(one.ends(5).out()).contains("1 scenario: 1 improved (exit code 5)");
+        assertThat(one.ends(5).out()).contains("1 scenario: 1 pass (improved) (exit code 5)");
         saveBaselines();
         one.judged(folder, "--baseline", "two").ends(0);
         two.judged(folder, "--baseline", "two", "--ratchet").ends(0);

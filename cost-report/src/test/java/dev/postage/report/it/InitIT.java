@@ -29,7 +29,7 @@ final class InitIT {
         String text = Files.readString(file);
         assertThat(text.replace(CLASSES, "classes").replaceAll("Java .*", "Java"))
                 .isEqualTo("""
-                        # Cost limits per message. 'postage bench-code' measures the scenarios and fails if a limit is broken.
+                        # Cost limits per message. 'postage check' measures the scenarios and fails if a limit is broken.
                         schema: 2
                         classPath: [classes]
                         messages: 4  # each scenario runs with 1, 4 and 8

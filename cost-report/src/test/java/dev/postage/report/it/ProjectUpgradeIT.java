@@ -201,8 +201,7 @@ final class ProjectUpgradeIT {
         String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--tests", "--strict")
                 .ends(1)
                 .out();
-        assertThat(out)
-                .contains("TillTest.adds", "1 over a limit", "NewTest.hangs: the test fails: ", "timed out after 100");
+        assertThat(out).contains("TillTest.adds", "1 fail", "NewTest.hangs: the test fails: ", "timed out after 100");
     }
 
     private void commitTestsAndChangeTheCode() throws Exception {

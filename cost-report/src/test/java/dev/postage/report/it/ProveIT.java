@@ -57,7 +57,7 @@ final class ProveIT {
                 .ends(0);
         assertThat(run.out())
                 .contains("What one message costs, averaged over 10 messages (unit: instructions)\n")
-                .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* proved x2 +pass")
+                .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* exact, proved +pass")
                 .contains(
                         "proved: the cost of each method is linear (messages 11 to 20 cost the same as messages 21 to 30)"
                                 + " and repeatable (runs of 1, 10, 20 and 30 messages, each in 2 fresh JVMs).\n")
@@ -87,12 +87,12 @@ final class ProveIT {
                         "main")
                 .ends(4);
         assertThat(run.out())
-                .containsPattern(" not linear x2 +not exact\n")
+                .containsPattern(" varies, not linear +cannot tell \\(not exact\\)\n")
                 .contains(
                         "  Not linear: messages 11 to 20 cost 1,850 instructions, 10 objects, 160 bytes; messages 21 to"
                                 + " 30 cost 2,850 instructions, 10 objects, 160 bytes\n")
                 .contains("  1,600 -> 2,600        0      0  growth with N  " + PROGRAM + ".walk()\n")
-                .contains("1 scenario: 1 not exact (exit code 4)");
+                .contains("1 scenario: 1 cannot tell (not exact) (exit code 4)");
         assertThat(run.err()).contains("baseline 'main' was not saved");
         assertThat(folder.resolve("baselines/main.txt")).doesNotExist();
         assertThat(scenario().at("/exact").asBoolean()).isFalse();
@@ -118,7 +118,7 @@ final class ProveIT {
         CommandLineRun run = count("clock", "--prove", "--verbose", "--clock", "real", "--delivery", PROGRAM + "#clock")
                 .ends(4);
         assertThat(run.out())
-                .containsPattern(" varies x2 +not exact\n")
+                .containsPattern(" varies +cannot tell \\(not exact\\)\n")
                 .contains("  In the first 9 messages of 4 fresh JVMs: ", "unknown       " + PROGRAM + ".clock(int)\n")
                 .contains("clock  java.lang.System.nanoTime(), called in " + PROGRAM + "\n");
         assertThat(scenario().at("/proof/repeated").asText()).isEqualTo("different");
@@ -139,7 +139,7 @@ final class ProveIT {
     void provesWholeRunsWithoutADeliveryPoint() throws Exception {
         CommandLineRun run = count("even", "--prove", "--verbose").ends(0);
         assertThat(run.out())
-                .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* proved x2 +pass")
+                .containsPattern("Growing +24\\.0 +1\\.0 +16\\.0 .* exact, proved +pass")
                 .containsPattern("Growing +20 +unknown ");
         assertThat(scenario().at("/runs/0/seen").isNull()).isTrue();
         assertThat(scenario().at("/runs/0/asked").asLong()).isEqualTo(10);

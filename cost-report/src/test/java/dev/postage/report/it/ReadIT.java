@@ -140,7 +140,7 @@ final class ReadIT {
         add(once);
         CommandLineRun first = read(0, "--baseline", "main", "--save-baseline", "main", "--limit", "*:blocks<=+0%");
         assertThat(first.err()).contains("growth was NOT CHECKED", "Saved baselines/main.tests");
-        assertThat(first.out()).endsWith(": 2 not checked (exit code 0)\n");
+        assertThat(first.out()).endsWith(": 2 cannot tell (not checked) (exit code 0)\n");
         add(runTests(folder, List.of(), classCache, "once", "again"));
 
         assertThat(json(read(0, "--json", "-", "--baseline", "main"))
@@ -151,7 +151,7 @@ final class ReadIT {
                 .contains("Broken limits", "Shop.dear")
                 .containsPattern("Shop.dear +objects +\\S+ +99\n")
                 .doesNotContainPattern("Shop.cheap +objects");
-        assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("1 pass, 1 without limits (exit code 0)");
+        assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("2 pass (no limits: 1) (exit code 0)");
     }
 
     @Test

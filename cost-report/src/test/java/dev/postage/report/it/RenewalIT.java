@@ -27,7 +27,7 @@ final class RenewalIT {
         List<String> before = Files.readAllLines(file);
         assertThat(before).anyMatch(line -> line.matches("  steady \\S+ 1 32"));
 
-        Measurement heavier = count(2, "--renew-baseline");
+        Measurement heavier = count(2, "--save-baseline");
         assertThat(heavier.ends(0).out())
                 .containsPattern("\n  objects +1\\.0 +2\\.0 +\\+1\\.0 +\\+100\\.0 %\n")
                 .contains("Share of JDK classes in the change, per message: +0 instructions, +0 objects, +0 bytes.")

@@ -70,7 +70,7 @@ final class ServerGateIT {
                         .out())
                 .contains(
                         "Kiosk.sell(Kiosk.java:11) has changed, and GET /papers costs more",
-                        "1 test and 1 endpoint: 1 pass, 1 over a limit");
+                        "1 test and 1 endpoint: 1 pass, 1 fail");
     }
 
     @Test

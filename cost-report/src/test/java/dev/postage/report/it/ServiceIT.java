@@ -73,7 +73,7 @@ final class ServiceIT {
                         "static Books.KEPT retains",
                         "Books$Order",
                         BookService.EXTRA_LINE,
-                        "3 pass, 1 over a limit");
+                        "3 pass, 1 fail");
 
         String broken = run("count", curl("{books,broken}"), "--baseline", "main", "--no-lines")
                 .ends(1)
@@ -98,7 +98,7 @@ final class ServiceIT {
         assertThat(run("count", curl("orders"), "--baseline", "main").ends(3).out())
                 .containsSubsequence(
                         "books (background)", "Books.lambda$main", "at startup", "Books.main(Books.java:26)")
-                .contains("1 pass, 1 with a notice, 1 over a limit");
+                .contains("1 pass, 1 notice, 1 fail");
     }
 
     @Test
@@ -120,7 +120,7 @@ final class ServiceIT {
                         .ends(3)
                         .out())
                 .contains("static Books.KEPT retains")
-                .contains("books POST /orders", BookService.EXTRA_LINE, "postage.yaml", "2 pass, 2 over a limit");
+                .contains("books POST /orders", BookService.EXTRA_LINE, "postage.yaml", "2 pass, 2 fail");
     }
 
     @Test

@@ -85,7 +85,7 @@ final class TestsOfCommitsIT {
         writeTills(1_000_000);
         CommandLineRun grown = compare().ends(3);
         assertThat(grown.err()).contains("reusing the counts of HEAD from the cache");
-        assertThat(grown.out()).contains("Till.add(Till.java:5)", "6 over a limit");
+        assertThat(grown.out()).contains("Till.add(Till.java:5)", "6 fail");
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What moves counts from JVM to JVM and cannot be fixed is not exact, and method and cause are named. */
 final class UnfixedIT {
-    private static final Path PAGE = Path.of("..", "docs", "not-exact.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "not-exact.md");
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();
     private static final String PROGRAM = UnfixedProgram.class.getName();

@@ -93,7 +93,7 @@ final class UnknownConsumerIT {
 
         write(WASTE, "kept = (Runnable) () -> {}; " + SUBSCRIBES);
 
-        assertThat(count("--baseline", "main").ends(3).out()).contains(WASTE_LINE, "2 pass, 1 over a limit");
+        assertThat(count("--baseline", "main").ends(3).out()).contains(WASTE_LINE, "2 pass, 1 fail");
     }
 
     @Test
@@ -105,7 +105,7 @@ final class UnknownConsumerIT {
 
         write("kept = order.toCharArray();", POLLS);
         assertThat(count("--baseline", "main").ends(0).out())
-                .contains("More work in a method outside any row", "shop.Shop.ship", "1 with a notice");
+                .contains("More work in a method outside any row", "shop.Shop.ship", "1 notice");
 
         write(WASTE, POLLS);
 
@@ -124,7 +124,7 @@ final class UnknownConsumerIT {
         assertThat(count("--delivery", "shop.Shop#ship", "--baseline", "main")
                         .ends(0)
                         .out())
-                .contains("3 pass", "Renew the baseline")
+                .contains("3 pass", "Save the baseline again")
                 .doesNotContain("subscribe");
 
         count("--delivery", "shop.Shop#ship", "--no-lines", "--renew-baseline", "main")

@@ -60,7 +60,7 @@ final class VaryingGateIT {
         assertThat(efforts.scenario().at("/exact").asBoolean()).isFalse();
 
         assertThat(efforts.count(AT, "10", 1, "--varies").ends(0).out())
-                .containsPattern(" once +pass")
+                .containsPattern(" unconfirmed, measured once +pass")
                 .doesNotContain("exact:");
     }
 

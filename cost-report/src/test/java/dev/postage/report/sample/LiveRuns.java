@@ -24,6 +24,7 @@ public final class LiveRuns {
     }
 
     /** The run of these counts, with live memory. */
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     public static Run run(RawCounts counts, Optional<LiveMemory> live) throws RunException {
         RawCounts all = new RawCounts(
                 counts.fingerprint(),

@@ -185,6 +185,7 @@ public final class SampleProgram {
         return raw(0, List.of(snapshot(new Mark(Mark.Kind.EXIT, 0), n)));
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     public RawCounts raw(long handled, List<Snapshot> snapshots) {
         Coverage coverage = new Coverage(1024, 14_210, 81, hidden, excluded, failed);
         List<String> deliverers = handled == 0 ? List.of() : List.of(thread);

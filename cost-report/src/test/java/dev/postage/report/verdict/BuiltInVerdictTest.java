@@ -308,6 +308,7 @@ final class BuiltInVerdictTest {
         return BuiltIns.of("handoffs", 1).and("locks.shared", sharedLocks, sharedLocks + 0.1);
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static Recorded varying(BuiltIns metrics) throws Exception {
         Recorded exact = Recorded.of(metrics.cost());
         Spread spread =

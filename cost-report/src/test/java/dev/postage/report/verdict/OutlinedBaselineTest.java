@@ -57,6 +57,7 @@ final class OutlinedBaselineTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void aLibraryThatGrowsIsNamedAsPackageAndTheProgramAsMethod() throws Exception {
         forgetDetails();
         SampleProgram more = program(13)

@@ -68,7 +68,7 @@ final class VaryingBaselineTest {
 
         assertThat(outcomes(judged)).containsExactly(UNCHECKED, UNCHECKED, UNCHECKED);
         assertThat(TerminalReport.render(report, false))
-                .endsWith("1 scenario: 1 not checked (exit code 0)\n")
+                .endsWith("1 scenario: 1 cannot tell (not checked) (exit code 0)\n")
                 .doesNotContain("pass");
         assertThat(List.of(
                         TerminalReport.render(report, false),
@@ -85,7 +85,7 @@ final class VaryingBaselineTest {
 
         assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), false)), false))
                 .contains("raw was NOT CHECKED against 1 limit and 2 default limits on growth")
-                .endsWith("1 scenario: 1 not checked (exit code 0)\n");
+                .endsWith("1 scenario: 1 cannot tell (not checked) (exit code 0)\n");
     }
 
     @Test
@@ -94,6 +94,6 @@ final class VaryingBaselineTest {
 
         assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), false)), false))
                 .contains("raw was NOT CHECKED against 1 limit on growth, because there is no baseline")
-                .endsWith("1 scenario: 1 not checked (exit code 0)\n");
+                .endsWith("1 scenario: 1 cannot tell (not checked) (exit code 0)\n");
     }
 }

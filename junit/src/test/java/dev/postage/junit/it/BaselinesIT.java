@@ -62,7 +62,7 @@ class BaselinesIT {
                 "--add-opens=java.base/java.lang=ALL-UNNAMED");
         Console.Ended ended = Console.onBuildServer(project).run(options, GROWTH, PARALLEL, CONCURRENT);
         assertThat(ended.exitCode()).as(ended.out()).isZero();
-        assertThat(ended.out()).contains("1.0 objects, 80.0 bytes per message (one JVM)");
+        assertThat(ended.out()).contains("1.0 objects, 80.0 bytes per message (unconfirmed, one JVM)");
     }
 
     @Test

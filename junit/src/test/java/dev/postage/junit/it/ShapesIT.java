@@ -48,8 +48,8 @@ class ShapesIT {
         assertThat(ended.bytesOf("shop.SizeTest#adds[1]")).isEqualTo("24.0");
         assertThat(ended.bytesOf("shop.SizeTest#adds[100]")).isEqualTo("416.0");
 
-        Console.Ended renewed =
-                compileAndRun("SizeTest", source.formatted("100", "kept = new byte[64];"), "-Dpostage.cost=renew");
+        Console.Ended renewed = compileAndRun(
+                "SizeTest", source.formatted("100", "kept = new byte[64];"), "-Dpostage.cost=save-baseline");
         assertThat(renewed.exitCode()).as(renewed.out()).isZero();
         assertThat(renewed.out()).contains("Removed from the baselines: shop.SizeTest#adds[1]:");
         assertThat(baseline("SizeTest"))

@@ -19,9 +19,8 @@ import java.util.stream.Collectors;
  * and its clock, the rows of a service, and the number of operations of a benchmark.
  *
  * @param baseline empty if nothing is compared
- * @param renews whether the baseline is about to be replaced, so that a service can get today's rows
  */
-record BaselineConditions(Optional<BaselineFile> baseline, boolean renews) {
+record BaselineConditions(Optional<BaselineFile> baseline) {
 
     /**
      * The plan adapted to the baseline.
@@ -38,7 +37,7 @@ record BaselineConditions(Optional<BaselineFile> baseline, boolean renews) {
                         ? plan.counting(ThreadFilter.standard())
                         : plan)
                 .timed(clock);
-        return plan.isService() && recorded.isPresent() && !renews
+        return plan.isService() && recorded.isPresent()
                 ? withRows(adapted, RowRules.of(recorded.get(), savedRows(plan.name())))
                 : withLength(adapted);
     }

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code count} and {@code bench-code} share: measures under the conditions of the baseline, checks the limits, and writes
+ * What {@code count} and {@code check} share: measures under the conditions of the baseline, checks the limits, and writes
  * the report.
  *
  * @param baseline the baseline to compare with
@@ -164,7 +164,7 @@ public record Gate(
             throw new UsageException("the counts of the service '" + scenario.name()
                     + "' depend on timing, so they cannot be exact: leave out " + (prove ? "--prove" : "--exact"));
         }
-        ScenarioPlan plan = new BaselineConditions(baseline, writer.renews())
+        ScenarioPlan plan = new BaselineConditions(baseline)
                 .in(planned.plan(), session.settings().clock().or(() -> configuredClock));
         return new PlannedScenario(scenario, plan.withMetrics(metrics), planned.limits(), planned.endpointLimits());
     }

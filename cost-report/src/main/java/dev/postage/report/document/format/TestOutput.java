@@ -56,7 +56,7 @@ public final class TestOutput {
     public static String renamed(String before, boolean passed) {
         return "  Compared with " + PlainText.printable(before)
                 + ", which no longer exists and seems to be this test's old name."
-                + (passed ? "" : " If this is a different test, record it with -Dpostage.cost=renew.");
+                + (passed ? "" : " If this is a different test, record it with -Dpostage.cost=save-baseline.");
     }
 
     /** A line with the numbers of the baseline entry that a renewal replaces. */
@@ -115,7 +115,7 @@ public final class TestOutput {
         }
         return obstacle instanceof Obstacle.FailedClasses
                 ? Stream.empty()
-                : Stream.of("If this change is intended, update the baseline with -Dpostage.cost=renew.");
+                : Stream.of("If this change is intended, update the baseline with -Dpostage.cost=save-baseline.");
     }
 
     private static String entry(String name, Figures figures) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class TextTable {
     private static final int GAP = 2;
     private static final int MAX_NAME_WIDTH = 40;
+    private static final int NAME_WIDTH_STEP = 10;
     private static final int MIN_TEXT_WIDTH = 12;
     private static final int MAX_WIDTH = 120;
     private static final String HANGING_INDENT = "    ";
@@ -28,6 +29,7 @@ final class TextTable {
     private final int[] widths;
     private final int[] minWidths;
     private final Function<Text, String> paint;
+    private final int nameWidth;
 
     /**
      * @param room the width in columns that the longest texts are shortened to fit into; numbers never are
@@ -35,6 +37,7 @@ final class TextTable {
      */
     TextTable(Table table, int room, Function<Text, String> paint) {
         this.paint = paint;
+        nameWidth = widthThatKeepsNamesApart(table);
         widths = new int[table.columns()];
         minWidths = new int[widths.length];
         Arrays.fill(minWidths, MIN_TEXT_WIDTH);
@@ -45,6 +48,24 @@ final class TextTable {
         }
         table.rows().forEach(row -> add(withNotes(row)));
         narrow(room);
+    }
+
+    /** The names of benchmarks may differ only in the middle, which shortening removes. */
+    private static int widthThatKeepsNamesApart(Table table) {
+        List<String> names = table.rows().stream()
+                .flatMap(row -> row.cells().stream())
+                .filter(cell -> cell.kind() == Cell.Kind.NAME)
+                .map(cell -> PlainText.printable(cell.text().plain()))
+                .distinct()
+                .toList();
+        return IntStream.iterate(MAX_NAME_WIDTH, width -> width + NAME_WIDTH_STEP)
+                .filter(width -> names.stream()
+                                .map(name -> MethodNames.fitted(name, width))
+                                .distinct()
+                                .count()
+                        == names.size())
+                .findFirst()
+                .orElseThrow();
     }
 
     private void narrow(int room) {
@@ -139,8 +160,8 @@ final class TextTable {
         return Arrays.stream(widths, column, column + span).sum() + GAP * Math.max(0, span - 1);
     }
 
-    private static String shown(Cell cell) {
+    private String shown(Cell cell) {
         String text = PlainText.printable(cell.text().plain());
-        return cell.kind() == Cell.Kind.NAME ? MethodNames.fitted(text, MAX_NAME_WIDTH) : text;
+        return cell.kind() == Cell.Kind.NAME ? MethodNames.fitted(text, nameWidth) : text;
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
  * A whole report, ready to be written in any format.
  *
  * @param headline the result in a few words: {@code Every limit holds}
- * @param summary how many scenarios got each verdict: {@code 3 scenarios: 2 within limits, 1 failed}
+ * @param summary how many scenarios got each verdict: {@code 3 scenarios: 2 pass, 1 fail}
  * @param tone the tone of headline and summary
  * @param exitCode of the command that measured
  * @param conditions the main conditions of the measurement, such as the Java version

@@ -27,7 +27,7 @@ final class Advice {
         List<Limit> broken =
                 Breaches.ranked(measured).stream().map(LimitCheck::limit).toList();
         String renewal = measured.comesFromTest()
-                ? "update the baseline with -Dpostage.cost=renew"
+                ? "update the baseline with -Dpostage.cost=save-baseline"
                 : "save baseline " + measured.judgement().baselineName() + " again";
         Function<Limit, String> allowance = limit -> limit.complexity().isPresent()
                 ? allowClass(measured, limit)

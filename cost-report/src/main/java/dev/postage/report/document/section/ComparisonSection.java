@@ -16,7 +16,6 @@ import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.document.text.SpreadFormatter;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.verdict.Changes;
 import java.util.List;
@@ -72,11 +71,7 @@ final class ComparisonSection {
             boolean withVerdict =
                     withVerdicts || VerdictFormatter.mixed(measured).isPresent();
             Text name = Text.code(measured.name())
-                    .then(
-                            measured.certainty().exact()
-                                    ? ""
-                                    : " (" + ExactnessFormatter.word(measured) + SpreadFormatter.byHowMuch(measured)
-                                            + ")")
+                    .then(measured.certainty().exact() ? "" : " (" + ExactnessFormatter.withSpread(measured) + ")")
                     .then(withVerdict ? ": " + VerdictFormatter.withMovement(measured) : "");
             table.row().add(Cell.text(name).spanning(table.header().columns()));
             List<MetricId> notable = MetricFormatter.comparedInReport(measured);

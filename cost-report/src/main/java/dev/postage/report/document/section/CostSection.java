@@ -2,8 +2,8 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Loop;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Cell;
@@ -17,29 +17,28 @@ import dev.postage.report.document.text.ExactnessFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.document.text.SpreadFormatter;
+import dev.postage.report.document.text.TimeNotes;
 import dev.postage.report.document.text.UncheckedLimits;
 import dev.postage.report.document.text.UnitNotes;
 import dev.postage.report.document.text.VerdictFormatter;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
- * The main table: a row for each scenario, then a row for the overhead of each layer. It always has the three standard
- * metrics as its columns. The {@link OtherMetrics} follow below it.
+ * The main table: a row for each scenario, then a row for the overhead of each layer. Its columns are the three standard
+ * metrics, the estimated time and the instructions of a cold start. The {@link OtherMetrics} follow below it.
  */
 final class CostSection {
     private static final List<MetricId> METRICS = MetricId.standard();
 
     private final ReportDocument report;
-
-    /** Services show only instructions, because their startup's long numbers would leave no room for the routes. */
-    private final List<MetricId> coldMetrics;
-
+    private final boolean timed;
     private final Table table = Table.ruled();
 
     private CostSection(ReportDocument report) {
         this.report = report;
-        this.coldMetrics = onlyServices() ? List.of(Metric.INSTRUCTIONS) : METRICS;
+        this.timed = report.measured().stream()
+                .anyMatch(measured -> measured.steady().has(MetricId.time()));
     }
 
     static Section of(ReportDocument report, Prominence prominence) {
@@ -60,16 +59,14 @@ final class CostSection {
     }
 
     private Table table() {
-        table.groups()
-                .add(Cell.EMPTY)
-                .add(Cell.number("steady, per message").spanning(METRICS.size()))
-                .add(Cell.number(onlyServices() ? "cold" : "cold, start and first message")
-                        .spanning(coldMetrics.size()));
-        table.header()
-                .text("scenario")
-                .numbers(METRICS, MetricId::displayName)
-                .numbers(coldMetrics, MetricId::displayName)
-                .text("stability", "verdict");
+        table.groups().add(Cell.EMPTY).add(Cell.number("steady, per message").spanning(METRICS.size()));
+        Table.Row header = table.header().text("scenario").numbers(METRICS, MetricId::displayName);
+        if (timed) {
+            table.groups().add(Cell.number("estimated"));
+            header.numbers("time");
+        }
+        table.groups().add(Cell.number("cold start"));
+        header.numbers("instructions").text("stability", "verdict");
         for (int i = 0; i < report.scenarios().size(); i++) {
             ReportDocument.Entry entry = report.scenarios().get(i);
             if (entry instanceof Measured measured) {
@@ -77,31 +74,22 @@ final class CostSection {
             } else {
                 table.row()
                         .add(Cells.scenario(entry.name()))
-                        .add(Cell.EMPTY.spanning(METRICS.size() + coldMetrics.size() + 1))
-                        .add(Cell.of(Cell.Kind.VERDICT, Text.of("failed").in(Tone.BAD)));
+                        .add(Cell.EMPTY.spanning(header.columns() - 2))
+                        .add(Cell.of(
+                                Cell.Kind.VERDICT,
+                                Text.of(VerdictFormatter.of(entry)).in(Tone.BAD)));
             }
         }
         addOverheads();
         return table;
     }
 
-    /** The start of a service is in none of its endpoints. */
-    private boolean onlyServices() {
-        return !report.measured().isEmpty()
-                && report.measured().stream().allMatch(measured -> ExactnessFormatter.isOfService(report, measured));
-    }
-
     private void addScenario(Measured measured, Text name) {
-        long measurements = measured.certainty().proof().measurements();
-        table.row()
-                .add(Cell.of(Cell.Kind.NAME, name))
-                .each(METRICS, metric -> steady(measured, metric))
-                .numbers(coldMetrics, metric -> cold(measured, metric))
-                .text(ExactnessFormatter.word(measured)
-                        + (measurements == 1 || ExactnessFormatter.isOfService(report, measured)
-                                ? ""
-                                : " x" + measurements)
-                        + SpreadFormatter.byHowMuch(measured))
+        Table.Row row =
+                table.row().add(Cell.of(Cell.Kind.NAME, name)).each(METRICS, metric -> steady(measured, metric));
+        (timed ? row.numbers(TimeNotes.duration(measured).orElse("")) : row)
+                .numbers(Numbers.whole(measured.costs().cold().instructions()))
+                .text(ExactnessFormatter.withSpread(measured))
                 .add(Cell.of(
                         Cell.Kind.VERDICT,
                         Text.of(VerdictFormatter.of(measured)
@@ -117,13 +105,12 @@ final class CostSection {
         return Cell.number(Numbers.cost(now)).withNote(change);
     }
 
-    private static String cold(Measured measured, MetricId metric) {
-        return Numbers.whole(metric.of(measured.costs().cold()));
-    }
-
     private static Tone tone(Measured measured) {
         return switch (measured.verdict()) {
-            case PASS -> UncheckedLimits.nothingChecked(measured) ? Tone.WARNING : Tone.GOOD;
+            case PASS ->
+                UncheckedLimits.nothingChecked(measured) || Account.of(measured) == Account.Result.NOTICE
+                        ? Tone.WARNING
+                        : Tone.GOOD;
             case IMPROVED -> Tone.IMPROVED;
             case BREACH -> Tone.BAD;
             default -> Tone.WARNING;
@@ -142,16 +129,20 @@ final class CostSection {
             table.row()
                     .add(Cell.of(Cell.Kind.NAME, Text.of(loops))
                             .withNote(Text.of(loops.equals(scenarios) ? "" : scenarios)))
-                    .each(METRICS, metric -> overhead(overhead, metric));
+                    .numbers(METRICS, metric -> Numbers.signed(overhead.more().of(metric)))
+                    .add(Cell.text(Text.of(percentages(overhead)).in(Tone.FAINT))
+                            .spanning(table.header().columns() - METRICS.size() - 1));
         }
     }
 
-    private Cell overhead(ReportDocument.Surplus overhead, MetricId metric) {
-        Amount more = overhead.more().of(metric);
-        String percent = report.measured(overhead.lower())
-                .map(lower -> Numbers.growth(more, lower.steady().of(metric)))
-                .orElse("");
-        return Cell.number(Numbers.signed(more)).withNote(Text.of(percent).in(Tone.FAINT));
+    private String percentages(ReportDocument.Surplus overhead) {
+        return report.measured(overhead.lower()).stream()
+                .flatMap(lower -> METRICS.stream()
+                        .filter(metric -> lower.steady().of(metric).difference() > 0)
+                        .map(metric -> Numbers.growth(
+                                        overhead.more().of(metric),
+                                        lower.steady().of(metric)) + " " + metric.displayName()))
+                .collect(Collectors.joining(", "));
     }
 
     private String group(ReportDocument.Surplus overhead) {

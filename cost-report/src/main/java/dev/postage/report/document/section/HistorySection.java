@@ -17,7 +17,6 @@ import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
-import dev.postage.report.document.text.SpreadFormatter;
 import dev.postage.report.document.text.ThreadNotes;
 import dev.postage.report.document.text.TimeNotes;
 import java.util.Comparator;
@@ -60,7 +59,7 @@ public final class HistorySection {
                                 metric -> measured.metrics().contains(metric)
                                         ? Cells.cost(metric, measured.steady().of(metric))
                                         : "")
-                        .text(ExactnessFormatter.word(measured) + SpreadFormatter.byHowMuch(measured))
+                        .text(ExactnessFormatter.withSpread(measured))
                         .numbers(instructionGrowth(measured))
                         .add(Cell.code(largestChange(measured)));
             } else if (release instanceof ReportDocument.Failure failure) {

@@ -19,7 +19,7 @@ final class LineSections {
     private static final String INCOMPLETE =
             "Most of the growth belongs to no line: it is in library code, for example on another thread.";
     private static final String NO_LINES_IN_BASELINE =
-            "The baseline has no source lines. Renew it, and later failures will show the lines that grew.";
+            "The baseline has no source lines. Save it again, and later failures will show the lines that grew.";
     private static final String NO_LINES =
             "No source lines are available: the messages run none of your own code, or it was compiled without line"
                     + " numbers.";

@@ -1,6 +1,7 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.document.Measured;
@@ -11,12 +12,13 @@ import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.NotableMetrics;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.TimeNotes;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -26,16 +28,45 @@ final class OtherMetrics {
 
     static Content of(ReportDocument report) {
         Content content = new Content();
-        Stream.of(inWords(report), requested(report))
+        Stream.of(notable(report), requested(report))
                 .filter(part -> !part.isEmpty())
                 .forEach(part -> content.gap().add(part));
         return content;
     }
 
-    static Content inWords(ReportDocument report) {
-        if (report.scenarios().size() != 1) {
-            return unlessEmpty(ofSeveral(report.measured()));
+    private static Content notable(ReportDocument report) {
+        Table table = Table.light();
+        table.header().text("scenario", "also per message");
+        for (Measured measured : report.measured()) {
+            String words = NotableMetrics.inWords(measured, ServiceRows.hasBackground(report, measured));
+            if (words.isEmpty()) {
+                continue;
+            }
+            if (report.scenarios().size() == 1) {
+                return new Content().paragraph("Also per message: " + words + ".");
+            }
+            table.row().add(Cells.scenario(measured.name())).add(Cell.of(Cell.Kind.CLAUSES, Text.of(words)));
         }
+        return unlessEmpty(table);
+    }
+
+    /** Everything that the main table has no column for. */
+    static Section all(ReportDocument report) {
+        Table table = Table.light();
+        table.header().text("scenario").numbers("cold objects", "cold bytes").text("per message");
+        for (Measured measured : report.measured()) {
+            table.row()
+                    .add(Cells.scenario(measured.name()))
+                    .numbers(
+                            List.of(Metric.BLOCKS, Metric.BYTES),
+                            metric -> Numbers.whole(metric.of(measured.costs().cold())))
+                    .add(Cell.of(Cell.Kind.CLAUSES, Text.of(MetricFormatter.inWords(measured))));
+        }
+        return unlessEmpty(table).toSection("All other metrics", Tone.STRONG, Prominence.DETAIL);
+    }
+
+    /** The same in sentences, for a single test. */
+    static Content inWords(ReportDocument report) {
         Content content = new Content();
         for (Measured measured : report.measured()) {
             String words = MetricFormatter.inWords(measured);
@@ -45,23 +76,6 @@ final class OtherMetrics {
             TimeNotes.sentence(measured).ifPresent(content::paragraph);
         }
         return content;
-    }
-
-    private static Table ofSeveral(List<Measured> scenarios) {
-        boolean timed =
-                scenarios.stream().anyMatch(measured -> measured.steady().has(MetricId.time()));
-        Table table = Table.light();
-        Table.Row header = table.header().text("scenario");
-        (timed ? header.numbers("estimated time") : header).text("also per message");
-        for (Measured measured : scenarios) {
-            String words = MetricFormatter.inWords(measured);
-            Optional<String> time = TimeNotes.estimate(measured);
-            if (!words.isEmpty() || time.isPresent()) {
-                Table.Row row = table.row().add(Cells.scenario(measured.name()));
-                (timed ? row.numbers(time.orElse("")) : row).add(Cell.of(Cell.Kind.CLAUSES, Text.of(words)));
-            }
-        }
-        return table;
     }
 
     /** The user asked for these, so a zero is worth showing. */

@@ -15,6 +15,7 @@ import dev.postage.report.document.text.IncomparabilityFormatter;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Changes;
 import java.util.List;
@@ -28,14 +29,30 @@ public final class RenewalSection {
     /** The section for the named baseline. */
     public static Section of(String baseline, List<BaselineUpdate> scenarios) {
         Content content = new Content();
-        for (BaselineUpdate scenario : scenarios) {
+        List<BaselineUpdate> changed =
+                scenarios.stream().filter(RenewalSection::hasChanged).toList();
+        for (BaselineUpdate scenario : changed) {
             content.subsection(
                     scenario.scenario(),
                     scenario.before()
                             .map(before -> comparison(before, scenario.now()))
                             .orElseGet(() -> new Content().paragraph("New in this baseline.")));
         }
+        if (changed.size() < scenarios.size()) {
+            content.gap()
+                    .paragraph("The steady cost is unchanged in "
+                            + PlainText.counted(scenarios.size() - changed.size(), "scenario") + ".");
+        }
         return content.toSection("Baseline " + baseline + ", before and now", Tone.STRONG, Prominence.LEAD);
+    }
+
+    private static boolean hasChanged(BaselineUpdate scenario) {
+        Figures now = scenario.now();
+        return scenario.before()
+                .map(before -> !before.conditions().isEmpty()
+                        || !before.figures().metrics().equals(now.metrics())
+                        || now.metrics().stream().anyMatch(metric -> differs(metric, before.figures(), now)))
+                .orElse(true);
     }
 
     private static Content comparison(BaselineUpdate.Earlier before, Figures now) {

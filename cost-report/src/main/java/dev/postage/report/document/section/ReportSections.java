@@ -93,6 +93,7 @@ public final class ReportSections {
         sections.addAll(List.of(
                 SizeSections.points(report),
                 UpgradeSections.shrunk(report),
+                OtherMetrics.all(report),
                 OtherMetrics.items(report, verbose),
                 PeerSections.details(report, verbose),
                 Notes.background(report).toUntitledSection("How it was measured", Prominence.DETAIL),

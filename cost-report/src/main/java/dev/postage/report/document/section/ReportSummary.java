@@ -63,7 +63,7 @@ final class ReportSummary {
                                 || suite.notCompared().isPresent());
     }
 
-    /** For example {@code 43 tests and listeners: 41 pass, 2 not checked; checked tests ran 5 of 6 changed methods}. */
+    /** For example {@code 43 tests and listeners: 41 pass, 2 fail; checked tests ran 5 of 6 changed methods}. */
     static String verdictCounts(ReportDocument report) {
         List<String> parts = new ArrayList<>();
         // beside ordinary tests, a failure may be that of a test or a module

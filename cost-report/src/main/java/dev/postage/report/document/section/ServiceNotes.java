@@ -36,7 +36,7 @@ final class ServiceNotes {
         return report.condition(whole, RowRules.VERSION_ENTRY)
                 .filter(version -> !version.equals(Integer.toString(RowRules.CURRENT.version())))
                 .map(version -> "it has only the kinds of row that Postage knew when the baseline was saved."
-                        + " Renew the baseline to check any others.");
+                        + " Save the baseline again to check any others.");
     }
 
     private static Optional<String> outsideRows(ReportDocument report, Measured row) {

@@ -13,6 +13,14 @@ final class ServiceRows {
         return report.condition(row, ServiceRow.SERVICE_ENTRY).equals(Optional.of(row.name()));
     }
 
+    /** Whether it is a service's background, or the whole service. */
+    static boolean hasBackground(ReportDocument report, Measured row) {
+        return report.condition(row, ServiceRow.SERVICE_ENTRY)
+                .filter(service ->
+                        row.name().equals(service) || row.name().equals(service + " " + ServiceRow.BACKGROUND))
+                .isPresent();
+    }
+
     /** The result of the whole service, if this one is a part of it. */
     static Optional<Measured> wholeOf(ReportDocument report, Measured row) {
         return report.condition(row, ServiceRow.SERVICE_ENTRY)

@@ -39,7 +39,7 @@ final class SuiteSummary {
                 .toSection("Test suites", Tone.STRONG, prominence);
     }
 
-    /** For example {@code 5 tests and listeners: 1 over a limit}. */
+    /** For example {@code 5 tests and listeners: 4 pass, 1 fail}. */
     static String of(List<TestSuite> suites) {
         String subject = subject(suites);
         return (suites.size() == 1 ? suites.get(0).withLabel(subject) : subject + " in " + suites.size() + " suites")

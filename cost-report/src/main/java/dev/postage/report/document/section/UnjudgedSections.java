@@ -36,7 +36,11 @@ public final class UnjudgedSections {
                 .map(failure -> Text.code(failure.name()).then(": " + failure.failure()))
                 .toList();
         return List.of(
-                section(report, "Undecided", VerdictFormatter::isUndecided, UnjudgedSections::undecided),
+                section(
+                        report,
+                        "Not exact enough for a verdict",
+                        VerdictFormatter::isUndecided,
+                        UnjudgedSections::undecided),
                 section(
                         report,
                         "Not exact",

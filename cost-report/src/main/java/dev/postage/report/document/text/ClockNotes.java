@@ -53,15 +53,15 @@ public final class ClockNotes {
                         Optional.of(measured).filter(ClockNotes::movedByDate).map(ClockNotes::renewal),
                 (names, option) -> names
                         + ": the baseline was recorded when Postage gave every program a fixed date. Its counts may"
-                        + " differ with the real date, so whole runs are not compared. If the code is unchanged, renew"
-                        + " the baseline with "
+                        + " differ with the real date, so whole runs are not compared. If the code is unchanged, save"
+                        + " the baseline again with "
                         + option + "."));
         return lines;
     }
 
     private static String renewal(Measured measured) {
         return measured.comesFromTest()
-                ? "-Dpostage.cost=renew"
+                ? "-Dpostage.cost=save-baseline"
                 : "--save-baseline " + measured.judgement().baselineName();
     }
 

@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The words that say how repeatable a result is, such as {@code exact} or {@code varies}, and their explanations. */
+/** Says how repeatable a result is: {@code exact}, {@code varies} or {@code unconfirmed}, with a reason and an explanation. */
 public final class ExactnessFormatter {
     private static final String EXACT = "exact";
-    private static final String ONCE = "once";
-    private static final String ONE_JVM = "one JVM";
+    private static final String ONCE = "unconfirmed, measured once";
+    private static final String ONE_JVM = "unconfirmed, one JVM";
     private static final String VARIES = "varies";
     private static final String VARIES_MEANS = VARIES + ": the same work gave different counts";
-    private static final String PROVED = "proved";
-    private static final String NOT_LINEAR = "not linear";
+    private static final String PROVED = "exact, proved";
+    private static final String NOT_LINEAR = "varies, not linear";
 
-    private static final String REPEATABLE = "repeatable";
+    private static final String REPEATABLE = "varies, negligibly";
     private static final String IDENTICAL = "each method's counts were identical in ";
 
     /** Windows of a run that differ by less than one part in this many are not worth a warning. */
@@ -36,7 +36,15 @@ public final class ExactnessFormatter {
 
     private ExactnessFormatter() {}
 
-    /** The word for a scenario in the {@code stability} column. */
+    /** The same as {@link #word}, but with the size of any spread between JVMs: {@code varies by 2 %}. */
+    public static String withSpread(Measured measured) {
+        String word = word(measured);
+        return word.startsWith(VARIES)
+                ? VARIES + SpreadFormatter.byHowMuch(measured) + word.substring(VARIES.length())
+                : word;
+    }
+
+    /** One of the three words, followed by its reason unless that is the usual one. */
     public static String word(Measured measured) {
         Certainty certainty = measured.certainty();
         Proof proof = certainty.proof();
@@ -74,7 +82,7 @@ public final class ExactnessFormatter {
                 .proof()
                 .windows()
                 .filter(ExactnessFormatter::differNotably)
-                .map(windows -> NOT_LINEAR + (isFromOneJvm(measured) ? ": " : ": the JVMs agree, but ")
+                .map(windows -> "not linear" + (isFromOneJvm(measured) ? ": " : ": the JVMs agree, but ")
                         + messages(messages / 2 + 1, messages) + " cost "
                         + each(windows.middle(), windows, measured) + " each, and " + messages(messages + 1, messages)
                         + " cost "
@@ -99,7 +107,7 @@ public final class ExactnessFormatter {
                 .collect(Collectors.joining(" and "));
     }
 
-    /** Explains the word {@code one JVM}; empty if no scenario has it. */
+    /** Explains the reason {@code one JVM}; empty if no scenario has it. */
     public static List<String> oneJvmMeanings(ReportDocument report) {
         return report.measured().stream()
                 .filter(ExactnessFormatter::isFromOneJvm)
@@ -125,13 +133,14 @@ public final class ExactnessFormatter {
         lines.addAll(oneJvmMeanings(report));
         varies(report).ifPresent(lines::add);
         if (any(report, NOT_LINEAR)) {
-            lines.add(NOT_LINEAR + ": repeatable, but the cost of later messages differs from that of earlier ones.");
+            lines.add(
+                    NOT_LINEAR + ": the JVMs agree, but the cost of later messages differs from that of earlier ones.");
         }
         if (any(report, REPEATABLE)) {
             lines.add(REPEATABLE + ": the JVMs agree, and later messages differ from earlier ones by at most 0.01 %.");
         }
         if (any(report, ONCE)) {
-            lines.add("once: measured only once; use --repeat 2 to check that the counts are repeatable.");
+            lines.add(ONCE + ": use --repeat 2 to check that the counts are repeatable.");
         }
         return lines;
     }

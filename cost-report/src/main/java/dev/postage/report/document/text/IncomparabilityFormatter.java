@@ -47,7 +47,7 @@ public final class IncomparabilityFormatter {
                                             .map(IncomparabilityFormatter::difference)
                                             .toList()),
                             reason("Check the change on the platform of baseline " + baseline
-                                    + ", and then renew it here, or keep a baseline for each platform."))
+                                    + ", and then save it again here, or keep a baseline for each platform."))
                     : conditions(other.differences(), baseline);
         }
         if (obstacle instanceof Obstacle.FailedClasses failed) {
@@ -135,7 +135,7 @@ public final class IncomparabilityFormatter {
         return List.of(
                 new Reason("Other threads also do work for each message, which these counts do not include:", pools),
                 reason(
-                        "The baseline has no figure for other threads. If their work is intended, use --renew-baseline."));
+                        "The baseline has no figure for other threads. If their work is intended, save the baseline again."));
     }
 
     // Another JDK or unit also changes flags and classes, so these two are named first, each with its own advice.

@@ -60,8 +60,14 @@ public final class MetricFormatter {
 
     /** The built-in metrics of a message in words, except for time and other threads; the empty string if all are zero. */
     public static String inWords(Measured measured) {
+        return inWords(measured, metric -> true);
+    }
+
+    /** The same for only some of them. */
+    public static String inWords(Measured measured, Predicate<MetricId> chosen) {
         return MetricWords.list(
                 builtIn(measured.metrics()).stream()
+                        .filter(chosen)
                         .filter(metric ->
                                 !metric.type().isTime() && !metric.type().isBackground())
                         .toList(),

@@ -31,11 +31,16 @@ public final class TimeNotes {
 
     /** For example {@code about 86 µs}, or a range if the JVMs differ that much; empty without an estimate. */
     public static Optional<String> estimate(Measured measured) {
+        return duration(measured).map(time -> "about " + time);
+    }
+
+    /** The same without "about", for a column. */
+    public static Optional<String> duration(Measured measured) {
         if (!measured.steady().has(TIME)) {
             return Optional.empty();
         }
-        return Optional.of("about "
-                + Durations.range(MetricFormatter.lowest(measured, TIME), MetricFormatter.highest(measured, TIME)));
+        return Optional.of(
+                Durations.range(MetricFormatter.lowest(measured, TIME), MetricFormatter.highest(measured, TIME)));
     }
 
     private static String waiting(Measured measured) {

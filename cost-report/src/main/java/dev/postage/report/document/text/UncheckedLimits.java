@@ -56,7 +56,7 @@ public final class UncheckedLimits {
                 .map(before -> limits + ": it is declared to vary, and its spread in "
                         + measured.judgement().baselineName()
                         + " is unknown. " + growth(measured.steady(), before)
-                        + " Renew the baseline with --varies or 'expect: varies'"
+                        + " Save the baseline again with --varies or 'expect: varies'"
                         + " in effect, or set a limit on growth.");
     }
 

@@ -3,68 +3,108 @@ package dev.postage.report.document.text;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.Measured;
-import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.document.ReportDocument;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Movement;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the verdict of a scenario: {@code pass (2 limits)}, {@code broke 1 limit}. */
+/** Puts verdicts into one of four words, followed by a reason: {@code pass (2 limits)}, {@code cannot tell (no baseline)}. */
 public final class VerdictFormatter {
     private static final int MAX_NAMED = 3;
 
     private VerdictFormatter() {}
 
-    /** The verdict, and how many limits were held or broken. */
-    public static String of(Measured measured) {
-        if (Account.of(measured) == Account.Result.ACCEPTED) {
-            return "accepted";
+    /** The four words, in the order in which the last line of a report counts them. */
+    private enum Word {
+        PASS("pass"),
+        NOTICE("notice"),
+        FAIL("fail"),
+        CANNOT_TELL("cannot tell");
+
+        private final String text;
+
+        Word(String text) {
+            this.text = text;
         }
-        return switch (measured.verdict()) {
-            case PASS -> UncheckedLimits.nothingChecked(measured) ? "not checked" : "pass" + held(measured);
-            case IMPROVED -> "improved" + held(measured);
-            case BREACH ->
-                "broke " + LimitFormatter.counted(measured.judgement().limits(Outcome.BROKEN));
-            case NO_BASELINE -> "no baseline";
-            case NOT_EXACT -> isUndecided(measured) ? "undecided" : "not exact";
-            case NOT_COMPARABLE -> "not comparable";
+
+        String counted(long rows) {
+            return this == NOTICE ? PlainText.counted(rows, text) : Numbers.whole(rows) + " " + text;
+        }
+    }
+
+    /** The verdict of one row. */
+    public static String of(ReportDocument.Entry row) {
+        Account.Result result = Account.of(row);
+        return word(result).text + " (" + reason(result).orElseGet(() -> usualReason(result, (Measured) row)) + ")";
+    }
+
+    /** Counts rows by their verdicts: {@code 41 pass (improved: 1), 2 cannot tell (not checked)}. */
+    public static String sums(Stream<Account.Result> rows) {
+        List<Account.Result> all = rows.sorted().toList();
+        if (all.isEmpty()) {
+            return "nothing measured";
+        }
+        if (all.stream().allMatch(row -> row == Account.Result.NO_LIMITS)) {
+            return "no limits";
+        }
+        return all.stream()
+                .collect(Collectors.groupingBy(VerdictFormatter::word, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(same -> same.getKey().counted(same.getValue().size()) + reasons(same.getValue()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** A reason has a number unless it applies to all rows. */
+    private static String reasons(List<Account.Result> rows) {
+        String reasons = rows.stream()
+                .flatMap(row -> reason(row).stream())
+                .collect(Collectors.groupingBy(reason -> reason, LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(same -> same.getValue() == rows.size()
+                        ? same.getKey()
+                        : same.getKey() + ": " + Numbers.whole(same.getValue()))
+                .collect(Collectors.joining(", "));
+        return reasons.isEmpty() ? "" : " (" + reasons + ")";
+    }
+
+    private static Word word(Account.Result result) {
+        return switch (result) {
+            case PASS, IMPROVED, NO_LIMITS -> Word.PASS;
+            case NOTICE, ACCEPTED -> Word.NOTICE;
+            case OVER_LIMIT, FAILED -> Word.FAIL;
+            case NOT_CHECKED, UNDECIDED, NOT_EXACT, NOT_COMPARABLE, NO_BASELINE -> Word.CANNOT_TELL;
         };
     }
 
-    /** Counts rows by their results: {@code 41 pass, 2 not checked}. */
-    public static String sums(Stream<Account.Result> rows) {
-        Map<Account.Result, Long> counts =
-                rows.collect(Collectors.groupingBy(row -> row, TreeMap::new, Collectors.counting()));
-        if (counts.isEmpty()) {
-            return "nothing measured";
-        }
-        return counts.keySet().equals(Set.of(Account.Result.NO_LIMITS))
-                ? "no limits"
-                : counts.entrySet().stream()
-                        .map(count -> Numbers.whole(count.getValue()) + " " + afterNumber(count.getKey()))
-                        .collect(Collectors.joining(", "));
+    /** Empty if the word has its usual reason, which the rest of the report spells out. */
+    private static Optional<String> reason(Account.Result result) {
+        return switch (result) {
+            case PASS, NOTICE, OVER_LIMIT -> Optional.empty();
+            case IMPROVED -> Optional.of("improved");
+            case NO_LIMITS -> Optional.of("no limits");
+            case ACCEPTED -> Optional.of("accepted");
+            case FAILED -> Optional.of("error");
+            case NOT_CHECKED -> Optional.of("not checked");
+            case UNDECIDED, NOT_EXACT -> Optional.of("not exact");
+            case NOT_COMPARABLE -> Optional.of("not comparable");
+            case NO_BASELINE -> Optional.of("no baseline");
+        };
     }
 
-    private static String afterNumber(Account.Result result) {
+    private static String usualReason(Account.Result result, Measured measured) {
         return switch (result) {
-            case PASS -> "pass";
-            case IMPROVED -> "improved";
-            case NOTICE -> "with a notice";
-            case ACCEPTED -> "accepted";
-            case OVER_LIMIT -> "over a limit";
-            case NOT_CHECKED -> "not checked";
-            case NO_LIMITS -> "without limits";
-            case UNDECIDED -> "undecided";
-            case NOT_EXACT -> "not exact";
-            case NOT_COMPARABLE -> "not comparable";
-            case NO_BASELINE -> "without baseline";
-            case FAILED -> "failed";
+            case OVER_LIMIT ->
+                "broke " + LimitFormatter.counted(measured.judgement().limits(Outcome.BROKEN));
+            case NOTICE -> "cost grew";
+            default -> LimitFormatter.counted(measured.judgement().limits(Outcome.HELD));
         };
     }
 
@@ -97,10 +137,5 @@ public final class VerdictFormatter {
     /** Whether a limit lies between the lowest and the highest measured value. */
     public static boolean isUndecided(Measured measured) {
         return Account.of(measured) == Account.Result.UNDECIDED;
-    }
-
-    private static String held(Measured measured) {
-        List<LimitCheck> held = measured.judgement().limits(Outcome.HELD);
-        return held.isEmpty() ? " (no limit)" : " (" + LimitFormatter.counted(held) + ")";
     }
 }

@@ -27,14 +27,14 @@ final class BaselineConditionsTest {
     }
 
     private static ThreadFilter counted(Optional<BaselineFile> baseline, String scenario, ThreadFilter threads) {
-        return new BaselineConditions(baseline, false)
+        return new BaselineConditions(baseline)
                 .in(plan(scenario, threads), Optional.empty())
                 .threads();
     }
 
     private static Clock clock(Optional<BaselineFile> baseline, String scenario, Optional<Clock> asked) {
         ScenarioPlan plan = plan(scenario, ThreadFilter.delivering()).timed(Clock.WORK);
-        return new BaselineConditions(baseline, false).in(plan, asked).clock();
+        return new BaselineConditions(baseline).in(plan, asked).clock();
     }
 
     private static ScenarioPlan plan(String scenario, ThreadFilter threads) {
@@ -57,6 +57,7 @@ final class BaselineConditionsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void usesTheClockOfTheBaseline() throws IOException {
         Recorded old = stored().scenarios().get(RECORDED);
         Recorded timed = new Recorded(
@@ -75,6 +76,7 @@ final class BaselineConditionsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void eachScenarioUsesItsOwnBaselineConditions() throws IOException {
         Recorded all = stored().scenarios().get(RECORDED);
         Recorded chosen = new Recorded(

@@ -71,7 +71,7 @@ final class CommitMessagesTest {
         assertThat(formats(failed))
                 .allSatisfy(text -> assertThat(text).contains(SELL).doesNotContain("--limit", "baseline again"));
         assertThat(accepted.exitCode()).isZero();
-        assertThat(text(accepted)).contains("2 scenarios: 2 accepted", "1 pass, 2 accepted");
+        assertThat(text(accepted)).contains("2 scenarios: 2 notices (accepted)", "1 pass, 2 notices (accepted)");
         assertThat(formats(accepted))
                 .allSatisfy(text ->
                         assertThat(text).contains("that commit abc1234 accepts").doesNotContain("Postage-Accept"));
@@ -150,7 +150,7 @@ final class CommitMessagesTest {
 
         assertThat(text(report))
                 .contains(
-                        "1 failure; 1 scenario: 1 over a limit; 2 tests and listeners in 2 suites: 1 pass, 1 accepted",
+                        "1 failure; 1 scenario: 1 fail; 2 tests and listeners in 2 suites: 1 pass, 1 notice (accepted)",
                         "(exit code 1)");
         assertThat(formats(report))
                 .allSatisfy(

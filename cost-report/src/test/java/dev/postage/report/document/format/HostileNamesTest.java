@@ -54,9 +54,9 @@ final class HostileNamesTest {
                 List.of(judge.judge(cost(name, consumer(1, 1, 16)), List.of()), new Failed(name, name + "x")), false);
         Node document = PARSER.parse(MarkdownReport.render(ReportDocument.of(report)));
         List<String> cells = texts(document, TableCell.class);
-        // the cost table comes first and has nine headings
-        assertThat(cells.get(9)).isEqualTo(PlainText.printable(name));
-        assertThat(cells.get(10)).isEqualTo("42,346.0");
+        // the cost table comes first and has seven headings
+        assertThat(cells.get(7)).isEqualTo(PlainText.printable(name));
+        assertThat(cells.get(8)).isEqualTo("42,346.0");
         assertThat(texts(document, ListItem.class))
                 .containsOnlyOnce(PlainText.printable(name) + ": " + PlainText.printable(name) + "x");
     }

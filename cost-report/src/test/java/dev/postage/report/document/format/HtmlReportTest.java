@@ -27,7 +27,7 @@ final class HtmlReportTest {
     void startsWithTheVerdict() throws Exception {
         assertThat(page(SampleReports.breaches()))
                 .contains("<h1>A message costs more than its limit</h1>")
-                .contains("5 scenarios: 1 pass, 1 improved, 3 over a limit");
+                .contains("5 scenarios: 2 pass (improved: 1), 3 fail");
         assertThat(page(SampleReports.loops())).contains("<h1>All limits are met</h1>");
         assertThat(page(new Report(List.of(), false))).contains("<h1>Nothing was measured</h1>");
     }
@@ -39,7 +39,8 @@ final class HtmlReportTest {
                 .containsPattern("<th scope=\"row\"><code>.*HashMap\\.<wbr>hash\\(Object\\).*<td>hash order</td>")
                 .contains("Baseline main was recorded with Java 17.0.15+6, but this run used Java 25.0.3+9")
                 .contains("save one with --save-baseline");
-        assertThat(page(SampleReports.proofs())).contains("not linear: repeatable, but the cost of later messages");
+        assertThat(page(SampleReports.proofs()))
+                .contains("varies, not linear: the JVMs agree, but the cost of later messages");
     }
 
     @Test

@@ -40,7 +40,7 @@ final class ManyModulesTest {
     void showsTheFirstCausesOnOneScreen() throws Exception {
         String text = TerminalReport.render(report(10), false);
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
-        assertThat(text).contains("Till0", "Till1", "8 further causes", "A test timed out.", "10 over a limit");
+        assertThat(text).contains("Till0", "Till1", "8 further causes", "A test timed out.", "10 fail");
     }
 
     @Test

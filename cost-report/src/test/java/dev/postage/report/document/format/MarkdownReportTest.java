@@ -67,7 +67,7 @@ final class MarkdownReportTest {
         String text = MarkdownReport.render(ReportDocument.of(new Report(results, false)));
         assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(MarkdownReport.MOST_BYTES);
         assertThat(text)
-                .startsWith("### \u274c Postage, 800 scenarios: 400 without limits, 400 failed\n")
+                .startsWith("### \u274c Postage, 800 scenarios: 400 pass (no limits), 400 fail (error)\n")
                 .containsPattern("Omitted to fit GitHub's size limit: .*Failed");
     }
 }

@@ -45,10 +45,10 @@ final class NextStepsTest {
     @Test
     void defaultLimitsAreCountedApart() throws Exception {
         String[] three = {"instructions<=107", "blocks<=2", "bytes<=48"};
-        assertThat(verdict(gate(1, three))).isEqualTo("broke 3 limits and 2 default limits");
+        assertThat(verdict(gate(1, three))).isEqualTo("fail (broke 3 limits and 2 default limits)");
         assertThat(verdict(gate(0, three))).isEqualTo("pass (3 limits and 3 default limits)");
-        assertThat(verdict(gate(1, "instructions<=+900%"))).isEqualTo("broke 1 default limit");
-        assertThat(verdict(gate(1, "instructions<=+1%", "blocks<=+1%"))).isEqualTo("broke 2 limits");
+        assertThat(verdict(gate(1, "instructions<=+900%"))).isEqualTo("fail (broke 1 default limit)");
+        assertThat(verdict(gate(1, "instructions<=+1%", "blocks<=+1%"))).isEqualTo("fail (broke 2 limits)");
         assertThat(formats(gate(1, three)))
                 .allSatisfy(text -> assertThat(text).contains("save baseline main again and raise the fixed limit"));
     }

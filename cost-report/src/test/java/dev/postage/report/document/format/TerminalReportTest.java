@@ -79,7 +79,7 @@ final class TerminalReportTest {
     @Test
     void lastLineIsTheSummary() throws Exception {
         assertThat(TerminalReport.render(ReportDocument.of(SampleReports.breaches()), false))
-                .endsWith("\n5 scenarios: 1 pass, 1 improved, 3 over a limit (exit code 3)\n");
+                .endsWith("\n5 scenarios: 2 pass (improved: 1), 3 fail (exit code 3)\n");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.postage.report.document.format;
 import static dev.postage.report.sample.Estimated.copying;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.document.ReportDocument;
@@ -17,6 +18,8 @@ import dev.postage.report.sample.Estimated;
 import dev.postage.report.sample.Printed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.StringWriter;
@@ -30,16 +33,47 @@ final class TimeReportTest {
     private static final MetricId TIME = MetricId.time();
 
     @Test
-    void oneLineHasTheEstimateWithTheWaitingBesideIt() throws Exception {
+    void theTableHasTheEstimateWithTheWaitingBelowIt() throws Exception {
         ReportDocument report = alone(copying(86_400).with("waits", 1).with("waits.micros", 5_000));
 
         assertThat(TerminalReport.render(report, false))
-                .contains(
-                        "\nAlso per message: 1 wait (5 ms).\n",
-                        "\nEstimated time: about 86 µs per message, not including 5.0 ms of waiting.\n")
+                .containsPattern("\nraw +1,000.0 +1.0 +16.0 +86 µs ")
+                .contains("\nAlso per message: 1 wait (5 ms).\n")
                 .doesNotContain("bytes copied", "of estimated time");
-        assertThat(TestOutput.render(report, true)).contains("Estimated time: about 86 us per message");
+        assertThat(TestOutput.render(report, true))
+                .contains("Estimated time: about 86 us per message, not including 5.0 ms of waiting.");
         assertThat(BenchmarkJson.render(report)).contains("\"raw time\"", "\"estimated ns/message\"");
+    }
+
+    @Test
+    void mentionsAnotherMetricOnlyIfItIsLargeOrLimited() throws Exception {
+        Judge judge = Judge.withoutBaseline();
+        Cost cost = copying(320)
+                .with("bytes.direct", 5_000_000)
+                .with("socket.writes", 2)
+                .with("native.calls", 300)
+                .cost("raw");
+        ReportDocument plain = report(judge.judge(cost, List.of()));
+        ReportDocument limited = report(judge.judge(
+                cost, List.of(Limit.parse("socket.writes<=2", new Origin.CommandLine("*:socket.writes<=2")))));
+
+        assertThat(TerminalReport.render(plain, false))
+                .contains("\nAlso per message: 5,000,000 bytes allocated off the heap.\n");
+        assertThat(TerminalReport.render(limited, false)).contains("off the heap, 2 socket writes.\n");
+        assertThat(MarkdownReport.render(plain)).contains("300 native calls");
+    }
+
+    @Test
+    void shortenedNamesStayDifferent() throws Exception {
+        Judge judge = Judge.withoutBaseline();
+        String name = "io.netty.util.concurrent.ScheduleFutureTaskBenchmark#schedule%sLotsOutsideLoop[num=100000]";
+        ReportDocument report = report(
+                judge.judge(copying(320).cost(name.formatted("")), List.of()),
+                judge.judge(copying(320).cost(name.formatted("Cancel")), List.of()));
+
+        assertThat(TerminalReport.render(report, false).lines().filter(line -> line.contains(" 320 ns ")))
+                .hasSize(2)
+                .doesNotHaveDuplicates();
     }
 
     @Test
@@ -50,7 +84,7 @@ final class TimeReportTest {
                 judge.judge(copying(2_000).orLonger(500).cost("large"), List.of()));
 
         assertThat(TerminalReport.render(report, false))
-                .containsPattern("scenario +estimated time\nsmall +about 320 ns\nlarge +about 2.0 µs to 2.5 µs\n");
+                .containsPattern("\nsmall .* 320 ns .*\nlarge .* 2.0 µs to 2.5 µs ");
         assertThat(TerminalReport.history("a:b", report, false)).contains("estimated time", " 320 ns ");
         assertThat(MarkdownReport.history("a:b", report))
                 .endsWith(" |\n\nAlso per message with large: estimated time about 2.0 µs to 2.5 µs.\n");
@@ -111,7 +145,7 @@ final class TimeReportTest {
                                 + " estimated time clearly fell, from about 100 ns to 40 ns."));
         assertThat(TerminalReport.render(report, false))
                 .containsOnlyOnce("; instructions grew, estimated time fell")
-                .endsWith("1 with a notice (exit code 0)\n");
+                .endsWith("1 notice (exit code 0)\n");
         assertThat(report.json()).contains("is waived, because the estimated time fell by 10 % or more.");
         assertThat(ReportDocument.read(report.json()).measured().get(0).metricDetails())
                 .isEqualTo(report.measured().get(0).metricDetails());

@@ -94,6 +94,7 @@ final class TestEntryTest {
         return new TestEntry("main", name, cost(name.replaceFirst("\\[.*", ""), OWN_FLAGS, instructions, methods));
     }
 
+    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static Recorded cost(String inside, String flags, long instructions, String... methodsOfTill) {
         Counts counts = new Counts(instructions, 0, 0);
         TreeMap<MethodKey, Counts> methods = new TreeMap<>();

@@ -139,7 +139,7 @@ final class NothingIsOmittedTest {
         assertThat(TerminalReport.render(report, false)
                         .replaceFirst("(?s).*\n\n", "")
                         .replaceAll("\\s+", " "))
-                .containsAnyOf("over a limit", "with a notice", "not checked", "more work", "too much work");
+                .containsAnyOf(" fail", " notice", "not checked", "more work", "too much work");
         assertThat(List.of(MarkdownReport.render(report), HtmlReport.render(report, List.of())))
                 .allSatisfy(page -> assertThat(page.replace("<wbr>", "")).contains(where));
     }

@@ -1,0 +1,59 @@
+package dev.postage.report.verdict;
+
+import static dev.postage.report.sample.Samples.consumer;
+import static dev.postage.report.sample.Samples.cost;
+import static dev.postage.report.verdict.Judging.judge;
+import static dev.postage.report.verdict.Judging.limits;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Scenario;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.runs.Operations;
+import dev.postage.report.runs.RunException;
+import dev.postage.report.sample.SampleProgram;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** A benchmark that spins until another thread answers runs as many instructions as the machine's load decides. */
+final class ErraticBenchmarkTest {
+    private static Cost benchmark(long objects, long... instructions) throws RunException {
+        return cost(
+                Scenario.of("spins", Expectation.OPEN),
+                LongStream.of(instructions)
+                        .mapToObj(each -> consumer(each, objects, 16).fingerprint(Operations.PER_DELIVERY, "1"))
+                        .toArray(SampleProgram[]::new));
+    }
+
+    @Test
+    void growthInAnErraticCountIsOnlyANotice() throws Exception {
+        Judged judged = judge(List.of(), benchmark(1, 80_000, 150_000, 370_000))
+                .judge(benchmark(1, 650_000, 700_000), List.of());
+
+        assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), false)), false))
+                .contains("The default limit on instructions is waived")
+                .endsWith("1 scenario: 1 notice (exit code 0)\n");
+    }
+
+    @Test
+    void stableCountsAndOwnLimitsStillFail() throws Exception {
+        Judge erratic = judge(List.of(), benchmark(1, 80_000, 150_000, 370_000));
+
+        assertThat(erratic.judge(benchmark(2, 650_000, 700_000), List.of()).verdict())
+                .isInstanceOf(Verdict.Breach.class);
+        assertThat(erratic.judge(benchmark(1, 650_000, 700_000), limits("instructions<=+5%"))
+                        .verdict())
+                .isInstanceOf(Verdict.Breach.class);
+    }
+
+    @Test
+    void aSmallVariationWaivesNothing() throws Exception {
+        Judge steady = judge(List.of(), benchmark(1, 150_000, 151_000, 152_000));
+
+        assertThat(steady.judge(benchmark(1, 650_000, 700_000), List.of()).verdict())
+                .isInstanceOf(Verdict.Breach.class);
+    }
+}
