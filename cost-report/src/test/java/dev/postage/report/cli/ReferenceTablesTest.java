@@ -101,14 +101,17 @@ final class ReferenceTablesTest {
                 "limits.md",
                 header("#", "for", "limits")
                         + Stream.of(LimitProfile.values())
-                                .map(profile -> row(
-                                        Integer.toString(profile.ordinal() + 1), profile.appliesTo(), limits(profile)))
+                                .map(profile -> row(number(profile), profile.appliesTo(), limits(profile)))
                                 .collect(Collectors.joining()));
+    }
+
+    private static String number(LimitProfile profile) {
+        return Integer.toString(List.of(LimitProfile.values()).indexOf(profile) + 1);
     }
 
     private static String limits(LimitProfile profile) {
         return profile.refines()
-                        .map(base -> "as in row " + (base.ordinal() + 1) + ", but with ")
+                        .map(base -> "as in row " + number(base) + ", but with ")
                         .orElse("")
                 + Stream.of(MetricType.values())
                         .flatMap(metric ->
