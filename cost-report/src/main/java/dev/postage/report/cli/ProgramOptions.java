@@ -202,9 +202,9 @@ final class ProgramOptions {
     private ScenarioPlan service(String name, Program program, Load load) {
         for (String option : List.of("--inside", "--follow", "--threads", "--clock")) {
             if (isGiven(option)) {
-                throw new UsageException(
-                        option
-                                + " cannot be combined with --load: a service runs on the real clock, and each request is counted in full");
+                throw new UsageException(option
+                        + " cannot be combined with --load: a service runs on the real clock, and each request is counted in full."
+                        + " To give a method its own row, name it with --delivery");
             }
         }
         return ScenarioPlan.ofService(name, program, deliveryPoints, excluded, load);

@@ -147,6 +147,6 @@ final class ProgramReader {
         return new ConfigurationException(
                 node.position(),
                 node.path() + " names '" + YamlMapping.text(node) + "', which does not exist in " + folder
-                        + ". Build it first, or correct the path");
+                        + ". Build it first, or correct the path. With 'postage compare', put the goal or task that builds it after '--'");
     }
 }

@@ -58,6 +58,9 @@ public final class Severity {
         ranked.sort(Comparator.comparing(Severity::complexity)
                 .reversed()
                 .thenComparing(check -> check.limit().measure().phase())
+                // among leaks, queries and waits, the user knows best which one matters
+                .thenComparing(check ->
+                        check.isDefault() || !MOST_COSTLY.contains(metric(check).type()))
                 .thenComparingInt(check -> rank(metric(check)))
                 .thenComparing(
                         check -> work.filter(base -> outgrows(check, base)).isEmpty())

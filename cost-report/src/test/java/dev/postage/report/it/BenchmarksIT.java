@@ -126,6 +126,9 @@ final class BenchmarksIT {
         assertThat(project.run("count --baseline main --json out.json").ends(0).out())
                 .contains("improved");
         assertThat(rows(project)).containsExactly("shop.Bench#spins: 100 operations, 0.0 objects, 0.0 bytes");
+
+        assertThat(project.run("count --save-baseline main --no-lines").ends(0).out())
+                .containsPattern("\n  instructions +180,009\\.0 +99\\.0 +-179,910\\.0 ");
     }
 
     @Test

@@ -113,7 +113,7 @@ final class OtherMetrics {
                 measured -> ItemTables.BRIEF.costs(
                         measured.metricDetails().items().stream()
                                 // a whole service adds up several endpoints, each of which may run a statement once
-                                .filter(item -> item.likelyNPlusOne() && !ServiceRows.isWhole(report, measured))
+                                .filter(item -> item.likelyNPlusOne() && !ServiceRows.sumsUpRows(report, measured))
                                 .filter(item ->
                                         !MetricFormatter.broken(measured).contains(item.metric()))
                                 .toList(),

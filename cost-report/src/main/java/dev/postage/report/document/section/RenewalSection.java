@@ -18,6 +18,7 @@ import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Changes;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -103,12 +104,19 @@ public final class RenewalSection {
         }
         Amount earlier = before.amount(measure);
         row.numbers(format.apply(earlier), format.apply(later));
-        if (earlier.messages() == later.messages() && earlier.compareTo(later) != 0) {
-            Amount more = later.minus(earlier);
+        if (earlier.compareTo(later) != 0) {
+            // a benchmark's number of operations follows its cost
+            long messages = Math.max(earlier.messages(), later.messages());
+            Amount more = over(messages, later).minus(over(messages, earlier));
             row.numbers(
                     (more.difference() > 0 ? "+" : "") + format.apply(more),
-                    MetricWords.growth(measure.id(), later, earlier));
+                    MetricWords.growth(measure.id(), over(messages, later), over(messages, earlier)));
         }
+    }
+
+    private static Amount over(long messages, Amount amount) {
+        BigInteger total = BigInteger.valueOf(amount.difference()).multiply(BigInteger.valueOf(messages));
+        return new Amount(total.divide(BigInteger.valueOf(amount.messages())).longValue(), messages);
     }
 
     private static Content causes(Changes changes, BaselineUpdate.Earlier before, Figures now) {

@@ -13,6 +13,15 @@ final class ServiceRows {
         return report.condition(row, ServiceRow.SERVICE_ENTRY).equals(Optional.of(row.name()));
     }
 
+    /** Whether it is a whole service that also has rows for its parts. */
+    static boolean sumsUpRows(ReportDocument report, Measured row) {
+        return isWhole(report, row)
+                && report.measured().stream()
+                        .anyMatch(part -> wholeOf(report, part)
+                                .filter(whole -> whole.name().equals(row.name()))
+                                .isPresent());
+    }
+
     /** Whether it is a service's background, or the whole service. */
     static boolean hasBackground(ReportDocument report, Measured row) {
         return report.condition(row, ServiceRow.SERVICE_ENTRY)

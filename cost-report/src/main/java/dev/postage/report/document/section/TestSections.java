@@ -117,7 +117,7 @@ public final class TestSections {
             return "The growth in " + MetricWords.name(measure.id()) + " is " + numbers.now() + ", but the limit is "
                     + numbers.allowed() + (check.limit().needsBaseline() ? " (the baseline)" : "");
         }
-        String baseline = numbers.before().equals(numbers.allowed())
+        String baseline = check.limit().needsBaseline() && numbers.before().equals(numbers.allowed())
                 ? " (the baseline)"
                 : " (baseline: " + numbers.before() + ")";
         return MetricWords.named(measure.id(), numbers.now())

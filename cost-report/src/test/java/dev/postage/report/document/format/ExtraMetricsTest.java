@@ -47,7 +47,7 @@ final class ExtraMetricsTest {
     void testsAndBuildServersGetThemToo() throws Exception {
         assertThat(List.of(TestOutput.render(report()), JUnitXml.render(report())))
                 .allSatisfy(text -> assertThat(text)
-                        .contains("3.0 " + LOOK_UP + " per message exceeds the limit of 1.0 (the baseline)")
+                        .contains("3.0 " + LOOK_UP + " per message exceeds the limit of 1.0 (baseline: 1.0)")
                         .contains("never: 42,350.0 instructions, 102.0 objects, 4,840.0 bytes, 0 " + LOOK_UP)
                         .contains("unmeasured: 42,346.0 instructions, 102.0 objects, 4,840.0 bytes per message"));
     }
