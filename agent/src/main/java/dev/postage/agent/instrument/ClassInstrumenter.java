@@ -1,6 +1,7 @@
 package dev.postage.agent.instrument;
 
 import dev.postage.agent.instrument.classfile.ClassFileHeader;
+import dev.postage.agent.instrument.classfile.Descriptors;
 import dev.postage.agent.instrument.classfile.InstrumentationException;
 import dev.postage.agent.instrument.classfile.OffsetReader;
 import dev.postage.agent.instrument.clock.ClockCalls;
@@ -80,6 +81,7 @@ public final class ClassInstrumenter {
      */
     public static void initializeRarelyUsed() throws ClassNotFoundException {
         for (Class<?> type : List.of(
+                Descriptors.class,
                 StartupRaceCalls.class,
                 InstrumentedClass.Gap.class,
                 CoroutineCalls.class,

@@ -10,6 +10,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,12 @@ final class BenchCommand extends LaunchingCommand {
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
         ThroughputWriter writer = new ThroughputWriter(console, json, markdown);
+        for (Path file : saved) {
+            if (!Files.exists(console.directory().resolve(file))) {
+                throw new UsageException("there is no file " + file
+                        + ". Name a result that was saved with --json, or leave it out to measure");
+            }
+        }
         saved.addAll(from);
         if (saved.isEmpty()) {
             console.requireWritable(List.of(json, markdown));

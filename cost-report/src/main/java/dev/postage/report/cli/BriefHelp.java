@@ -34,7 +34,7 @@ final class BriefHelp {
                     """ + VERBOSE),
             entry("count", BASELINES + INSIDE + """
                       --load COMMAND        Measure a service while this sends it {n} requests
-                      --delivery METHOD     With --load: a handler that should get its own row
+                      --delivery METHOD     The method that handles one message
                       --ready TEXT          With --load: wait for this in the service's output
                     """ + VERBOSE),
             entry("check", BASELINES + "  --scenario GLOB       Measure only these scenarios\n" + VERBOSE),

@@ -87,26 +87,41 @@ final class ReportCommand implements Callable<Integer> {
         if (folder.isPresent() && !Files.isDirectory(folder.get())) {
             throw new UsageException(linked.get() + " is not a folder. Name the folder that holds the flame graphs");
         }
-        Optional<Path> saved = json.or(this::takeSavedResult);
+        Optional<Path> named = takeSavedResult();
+        if (named.isPresent() && (json.isPresent() || takeSavedResult().isPresent())) {
+            throw new UsageException(
+                    "report reads one saved result. To combine several, or to write JSON, use 'postage merge'");
+        }
+        Optional<Path> saved = json.or(() -> named);
         if (saved.isPresent() && !measuring.isEmpty()) {
             throw new UsageException("'" + measuring.get(0) + "' is for a new measurement, but " + saved.get()
-                    + " is a saved one. Leave out one of them, or combine several results with 'postage merge'");
+                    + " is a saved one. Leave out one of them");
         }
         Path page = console.directory().resolve(output);
         OutputFile.require(page);
+        if (saved.filter(file -> console.directory().resolve(file).normalize().equals(page.normalize()))
+                .isPresent()) {
+            throw new UsageException(
+                    "-o " + output + " would overwrite the result. Choose another name, such as report.html");
+        }
         ReportDocument report = saved.isPresent() ? new ReportFiles(console.directory()).read(saved.get()) : measured();
         OutputFile.write(page, HtmlReport.render(report, FlameLinks.links(folder, page, report)));
         console.err().println("Wrote " + output);
         return report.exitCode();
     }
 
-    /** Any other first argument is an option, the number of messages or part of a program. */
+    /** Any other first argument is an option, the number of messages, a mistaken scenario or part of a program. */
     private Optional<Path> takeSavedResult() {
         List<String> names =
                 PositionalArguments.of(spec.commandLine(), measuring).names();
-        return names.isEmpty() || names.get(0).matches("-.*|[0-9]+")
+        return names.isEmpty() || !isFileName(names.get(0))
                 ? Optional.empty()
                 : Optional.of(Path.of(measuring.remove(0)));
+    }
+
+    private boolean isFileName(String word) {
+        return !word.matches("-.*|[0-9]+")
+                && (word.endsWith(".json") || Files.exists(console.directory().resolve(word)));
     }
 
     /** Runs check or count with the arguments that this command does not know. */

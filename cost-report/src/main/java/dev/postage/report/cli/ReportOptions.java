@@ -61,7 +61,7 @@ final class ReportOptions {
             names = "--save-baseline",
             paramLabel = "NAME",
             description =
-                    "Save the costs as this baseline: a text file in baselines/, to be committed. If it exists, show what has changed.")
+                    "Save the costs as this baseline: a text file in baselines/, to be committed. If it exists, this also shows what has changed, unless --baseline does.")
     private Optional<String> savedBaseline = Optional.empty();
 
     /** An older name of {@code --save-baseline}, which requires that the baseline exists. */

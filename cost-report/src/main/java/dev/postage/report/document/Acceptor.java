@@ -81,7 +81,30 @@ public final class Acceptor {
                 .toList();
         return growth.isEmpty()
                 ? suite
-                : suite.afterWaivers(limits, suite.checked().with(outside, acceptances(growth)));
+                : suite.afterWaivers(
+                        limits, suite.checked().with(outside, acceptances(growth)), this::withUnacceptedFirst);
+    }
+
+    /** A contributor without a line has come after the one that was accepted, so it is what broke the limit. */
+    private TestSuite.Cause withUnacceptedFirst(TestSuite.Cause cause) {
+        List<ChangedCode> all = Stream.concat(Stream.of(cause.code()), cause.alternatives().stream())
+                .toList();
+        ChangedCode first = all.stream().filter(this::needsALine).findFirst().orElse(cause.code());
+        return linesFor(nameOf(cause.code())).findAny().isEmpty()
+                ? cause
+                : new TestSuite.Cause(
+                        first,
+                        cause.tests(),
+                        all.stream().filter(code -> !code.equals(first)).toList());
+    }
+
+    private boolean needsALine(ChangedCode code) {
+        return byCause.containsKey(nameOf(code))
+                && byCause.get(nameOf(code)).given().isEmpty();
+    }
+
+    private static String nameOf(ChangedCode code) {
+        return AcceptLine.nameOf(code.className(), code.method());
     }
 
     private Acceptance decide(String cause, List<Excess> all) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -254,7 +255,7 @@ public record TestSuite(
     }
 
     /** What remains of a breach with these checks. */
-    TestSuite afterWaivers(List<Check> checks, Checked other) {
+    TestSuite afterWaivers(List<Check> checks, Checked other, UnaryOperator<Cause> blame) {
         Set<TestName> broken = checks.stream()
                 .filter(check -> check.outcome() == LimitCheck.Outcome.BROKEN)
                 .map(Check::test)
@@ -263,6 +264,7 @@ public record TestSuite(
                 .map(it -> new Cause(
                         it.code(), it.tests().stream().filter(broken::contains).toList(), it.alternatives()))
                 .filter(cause -> !cause.tests().isEmpty())
+                .map(blame)
                 .toList();
         boolean fails = !broken.isEmpty() || other.outside().stream().anyMatch(LargeGrowth::fails);
         ExitCode otherwise = other.incomplete().orElse(false) ? ExitCode.NOT_COMPARABLE : ExitCode.WITHIN_LIMITS;

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** Turns the records of one counts file into a run and refuses those that cannot be trusted. */
 final class RunReader {
+    /** Observed: a snapshot of a polling consumer had 2 of 195,639 objects in its paths only. */
+    private static final int LIVE_TOLERANCE_DIVISOR = 1_000;
+
     private final long n;
     private final RawCounts counts;
     private final ThreadFilter filter;
@@ -156,10 +159,29 @@ final class RunReader {
         return paths;
     }
 
-    private static void requireEqual(Counts byPath, Counts byMethod) throws RunException {
-        if (!Items.removedFrom(byPath).equals(Items.removedFrom(byMethod))) {
-            throw SnapshotSums.inconsistent("call paths add up to " + byPath + ", but methods add up to " + byMethod);
+    private void requireEqual(Counts byPath, Counts byMethod) throws RunException {
+        if (!agree(
+                byPath,
+                byMethod,
+                counts.service().filter(ServiceCounts::running).isPresent())) {
+            throw SnapshotSums.inconsistent("call paths add up to " + inWords(byPath) + ", but methods add up to "
+                    + inWords(byMethod) + ". Measure again, and report it as a bug if this repeats");
         }
+    }
+
+    /** @param running whether the JVM went on counting between the copies of its paths and its methods */
+    static boolean agree(Counts byPath, Counts byMethod, boolean running) {
+        return running
+                ? isClose(byPath.instructions(), byMethod.instructions()) && isClose(byPath.blocks(), byMethod.blocks())
+                : Items.removedFrom(byPath).equals(Items.removedFrom(byMethod));
+    }
+
+    private static boolean isClose(long one, long other) {
+        return Math.abs(one - other) <= other / LIVE_TOLERANCE_DIVISOR;
+    }
+
+    private static String inWords(Counts total) {
+        return total.instructions() + " instructions, " + total.blocks() + " objects and " + total.bytes() + " bytes";
     }
 
     private Snapshot exit() throws RunException {

@@ -23,28 +23,24 @@ final class ChanceGrowth {
     /** A benchmark whose count varies by more than this fraction of the cost is erratic. It equals the default limit on instructions. */
     private static final int ERRATIC_DIVISOR = 20;
 
+    /** Observed: benchmarks that spin until their own thread answers exceeded their highest count by up to twice their spread. */
+    private static final int ERRATIC_SPREADS = 10;
+
     private ChanceGrowth() {}
 
-    /**
-     * Waives a benchmark's default limit on a count that was erratic in the baseline. Observed: benchmarks that spin until their
-     * own thread answers varied by 15 and 78 %, and the same code then counted up to four times as much.
-     */
-    static LimitCheck waivedIfErratic(LimitCheck check, Recorded before) {
+    /** Waives a benchmark's default limit on a count that was erratic in the baseline, unless the growth is far beyond that variation. */
+    static LimitCheck waivedIfErratic(LimitCheck check, Recorded before, Cost cost) {
         MetricId limited = check.limit().measure().id();
-        // the estimate follows the instructions
-        MetricId metric = limited.type().isTime() ? Metric.INSTRUCTIONS : limited;
-        if (DefaultLimits.isLenient(check.limit())
-                && limited.type().isBuiltIn()
-                && !limited.type().isTime()) {
-            // these allow for their own spread
-            return check;
-        }
+        // the estimate follows the instructions, and the other built-in metrics allow for their own spread
+        Measure measure = Measure.steady(limited.type().isTime() ? Metric.INSTRUCTIONS : limited);
+        long width = before.spread().width(measure.id());
         boolean erratic = before.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
-                && before.spread().width(metric) > metric.of(before.figures().steady()) / ERRATIC_DIVISOR;
+                && !measure.id().type().isBuiltIn()
+                && width > before.figures().amount(measure).difference() / ERRATIC_DIVISOR
+                && cost.lowest(measure).difference() <= before.highest(measure).difference() + ERRATIC_SPREADS * width;
         return erratic && check.isDefault() && (check.outcome() == LimitCheck.Outcome.BROKEN || check.undecided())
-                ? check.waived(
-                        "The default limit on " + limited.displayName()
-                                + " is waived, because this count varied by over 5 % in the baseline. Use JMH for a benchmark that waits for other threads.")
+                ? check.waived("The default limit on " + limited.displayName()
+                        + " is waived, because the benchmark's counts varied by over 5 % in the baseline.")
                 : check;
     }
 

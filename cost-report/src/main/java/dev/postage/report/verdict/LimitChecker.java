@@ -76,7 +76,7 @@ final class LimitChecker {
                 ? new LimitCheck(limit, actual, before, Optional.of(allowed), outcome)
                 : new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
         LimitCheck excused =
-                ChanceGrowth.waivedIfErratic(TimerWork.excused(check, comparable.get(), cost), comparable.get());
+                ChanceGrowth.waivedIfErratic(TimerWork.excused(check, comparable.get(), cost), comparable.get(), cost);
         return DefaultLimits.waivedIfFaster(excused, comparable.get(), cost);
     }
 

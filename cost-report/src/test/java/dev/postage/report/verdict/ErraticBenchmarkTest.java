@@ -50,6 +50,14 @@ final class ErraticBenchmarkTest {
     }
 
     @Test
+    void growthFarBeyondTheVariationStillFails() throws Exception {
+        Judge erratic = judge(List.of(), benchmark(1, 150_000, 160_000, 170_000));
+
+        assertThat(erratic.judge(benchmark(1, 650_000, 700_000), List.of()).verdict())
+                .isInstanceOf(Verdict.Breach.class);
+    }
+
+    @Test
     void aSmallVariationWaivesNothing() throws Exception {
         Judge steady = judge(List.of(), benchmark(1, 150_000, 151_000, 152_000));
 
