@@ -40,7 +40,7 @@ final class DeployedServiceIT {
     void aPoolThatFillsUpIsNoLeak() throws Exception {
         service.write("", POOL);
 
-        assertThat(count(30, "--limit", NO_LEAK).ends(0).out()).contains("1 pass");
+        assertThat(count(30, "--limit", NO_LEAK).ends(0).out()).contains("4 pass (no limits: 3)");
     }
 
     @Test

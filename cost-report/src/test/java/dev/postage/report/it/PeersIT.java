@@ -99,9 +99,8 @@ final class PeersIT {
 
     @Test
     void aBaselineFailsWithoutNoDelayButNotForOtherOptionsOrASlowerPeer() throws Exception {
-        assertThat(count(0, NO_DELAY, "--save-baseline").ends(0).out())
-                .contains("1 round trip")
-                .doesNotContain("blocked");
+        assertThat(count(0, NO_DELAY, "--save-baseline").ends(0).out()).doesNotContain("blocked");
+        assertThat(folder.resolve("baselines/main.txt")).content().contains("metric socket.roundtrips 1\n");
 
         assertThat(count(20, NO_DELAY + "peer.setKeepAlive(true);", "--baseline")
                         .ends(0)

@@ -174,7 +174,7 @@ final class ReadIT {
         Files.writeString(folder.resolve("made/1.counts.owner"), "1 0");
 
         assertThat(read(0).out()).contains("Missing: 1.counts.");
-        assertThat(read(4, "--limit", "*:blocks<=1000").out()).contains("not comparable (exit code 4)");
+        assertThat(read(4, "--limit", "*:blocks<=1000").out()).contains("(not comparable) (exit code 4)");
         assertThat(read(4, "--save-baseline", "main").out()).endsWith("(exit code 4)\n");
     }
 }
