@@ -62,12 +62,11 @@ final class HtmlReportBrowserTest {
                 assertThat(tab.text(cells + "td:nth-child(" + ++column + ")").lines())
                         .first()
                         .isEqualTo(perMessage(scenario.path("steady").path(metric)));
-                assertThat(tab.text(cells + "td:nth-child(" + (column + 3) + ")"))
-                        .isEqualTo(String.format(
-                                Locale.ROOT,
-                                "%,d",
-                                scenario.path("cold").path(metric).longValue()));
             }
+            String others = "section[aria-label^=All][aria-label$=metrics] tbody tr:nth-child(" + row + ") ";
+            assertThat(tab.text(cells + "td:nth-child(5)")).isEqualTo(cold(scenario, "instructions"));
+            assertThat(tab.text(others + "td:nth-child(2)")).isEqualTo(cold(scenario, "blocks"));
+            assertThat(tab.text(others + "td:nth-child(3)")).isEqualTo(cold(scenario, "bytes"));
         }
         assertThat(row).isEqualTo(5);
         // the bar of a scenario is as long as its owners' shares together
@@ -75,6 +74,11 @@ final class HtmlReportBrowserTest {
                                 + " [...bar.children].reduce((sum, part) => sum + parseFloat(part.style.width), 0)))")
                         .asDouble())
                 .isBetween(99.9, 100.01);
+    }
+
+    private static String cold(JsonNode scenario, String metric) {
+        return String.format(
+                Locale.ROOT, "%,d", scenario.path("cold").path(metric).longValue());
     }
 
     private static void worksByKeyboard(Tab tab) {
