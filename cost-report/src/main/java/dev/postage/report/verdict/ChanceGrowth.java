@@ -23,7 +23,7 @@ final class ChanceGrowth {
     /** A benchmark whose count varies by more than this fraction of the cost is erratic. It equals the default limit on instructions. */
     private static final int ERRATIC_DIVISOR = 20;
 
-    /** Observed: benchmarks that spin until their own thread answers exceeded their highest count by up to twice their spread. */
+    /** A judgement: a benchmark that spins has exceeded its highest count by 34 spreads, but so much room would hide regressions. */
     private static final int ERRATIC_SPREADS = 10;
 
     private ChanceGrowth() {}
