@@ -1,11 +1,11 @@
 package dev.postage.gradle;
 
+import dev.postage.plugin.GeneratedFiles;
+import dev.postage.plugin.PostageException;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.util.function.BiConsumer;
 import org.gradle.api.Action;
+import org.gradle.api.GradleException;
 import org.gradle.api.Task;
 import org.gradle.api.file.Directory;
 import org.gradle.api.provider.Provider;
@@ -40,11 +40,11 @@ final class ReportedResults implements Action<Task>, Spec<Task> {
     /** Runs before the task's own work, so that tests which were deleted or renamed leave no results behind. */
     @Override
     public void execute(Task task) {
-        for (File file : results.get().getAsFileTree()) {
+        for (GeneratedFiles kind : GeneratedFiles.values()) {
             try {
-                Files.deleteIfExists(file.toPath());
-            } catch (IOException e) {
-                throw new UncheckedIOException("Could not delete the old result " + file, e);
+                kind.deleteIn(results.get().getAsFile().toPath());
+            } catch (PostageException e) {
+                throw new GradleException(e.getMessage(), e.getCause());
             }
         }
         register(task);

@@ -34,7 +34,7 @@ final class PostageJar {
             }
             byte[] content = in.readAllBytes();
             Path folder = folder(environment);
-            Path file = folder.resolve("postage-" + digest(content) + ".jar");
+            Path file = folder.resolve(name(content));
             if (!Files.isRegularFile(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
                 Files.createDirectories(folder);
                 deleteUnused(folder);
@@ -47,17 +47,30 @@ final class PostageJar {
         }
     }
 
-    /** Deletes the jars of other releases that no build has used for a week. */
+    /** Deletes the jars that no build has used for a week. The digest in a name proves who wrote it. */
     private static void deleteUnused(Path folder) throws IOException {
         long weekAgoMs = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(7);
         try (DirectoryStream<Path> jars =
                 Files.newDirectoryStream(folder, "postage-" + "?".repeat(2 * DIGEST_BYTES) + ".jar")) {
             for (Path jar : jars) {
-                if (jar.toFile().lastModified() < weekAgoMs) {
+                if (jar.toFile().lastModified() < weekAgoMs && isNamedAfterContent(jar)) {
                     jar.toFile().delete();
                 }
             }
         }
+    }
+
+    private static boolean isNamedAfterContent(Path jar) {
+        try {
+            return Files.isRegularFile(jar) && jar.endsWith(name(Files.readAllBytes(jar)));
+        } catch (IOException e) {
+            // it is another user's, or another build has just deleted it
+            return false;
+        }
+    }
+
+    private static String name(byte[] content) {
+        return "postage-" + digest(content) + ".jar";
     }
 
     /** Postage's cache folder; below the temporary folder if the user has no home. */

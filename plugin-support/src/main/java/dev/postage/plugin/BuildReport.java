@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Collects the results of several projects and merges them into one report. Not thread-safe. */
 public final class BuildReport {
@@ -28,17 +27,9 @@ public final class BuildReport {
      * @throws PostageException if the folder cannot be read
      */
     public void add(String owner, Path folder, Predicate<Path> current) throws PostageException {
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            files.filter(file -> file.toString().endsWith(".json"))
-                    .filter(current)
-                    .sorted()
-                    .forEach(file -> results.put(label(owner, file), file));
-        } catch (IOException e) {
-            throw new PostageException("Could not read the results in " + folder + ": " + e, e);
-        }
+        GeneratedFiles.RESULT.in(folder).stream()
+                .filter(current)
+                .forEach(file -> results.put(label(owner, file), file));
     }
 
     /** {@code postage merge} takes {@code LABEL=FILE}, so a label cannot contain an equals sign. */

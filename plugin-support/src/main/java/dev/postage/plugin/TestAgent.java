@@ -1,10 +1,7 @@
 package dev.postage.plugin;
 
 import java.io.File;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,16 +30,7 @@ public record TestAgent(Path jar, Path jdk, CountsFolder counts, Path classCache
      */
     public void prepare() throws PostageException {
         requireUsable();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(ScenarioCommands.create(classCache))) {
-            Path current = cacheFile();
-            for (Path file : files) {
-                if (!file.equals(current)) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        } catch (IOException e) {
-            throw new PostageException("Could not delete the old class caches in " + classCache + ": " + e, e);
-        }
+        GeneratedFiles.CLASS_CACHE.deleteIn(ScenarioCommands.create(classCache), cacheFile());
     }
 
     private void requireUsable() throws PostageException {

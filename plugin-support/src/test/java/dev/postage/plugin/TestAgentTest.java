@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,8 @@ final class TestAgentTest {
 
     @Test
     void keepsTheClassCacheOnlyForTheSameAgentJdkAndOptions() throws Exception {
-        Path cache = Files.createFile(preparedCache(""));
+        Path cache = Files.writeString(preparedCache(""), "POSTAGEY");
+        Path foreign = Files.writeString(cache.resolveSibling("school.classes"), "1a, 1b");
         assertThat(preparedCache("")).isEqualTo(cache).exists();
 
         Path withTree = preparedCache("tree=on");
@@ -25,6 +27,7 @@ final class TestAgentTest {
         Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"21\"");
         assertThat(List.of(cache, withTree, ofOtherAgent, preparedCache(""))).doesNotHaveDuplicates();
         assertThat(cache).doesNotExist();
+        assertThat(foreign).exists();
     }
 
     @Test
@@ -38,8 +41,24 @@ final class TestAgentTest {
         for (String name : List.of("1.counts", "2.counts.owner", "2.counts.2.part", "scenarios.json")) {
             Files.createFile(folder.resolve(name));
         }
+        Files.writeString(folder.resolve("fork.counts"), "\u008fPOSTAGE", StandardCharsets.ISO_8859_1);
+        Files.writeString(folder.resolve("3.counts.owner"), "3 1700000000000");
+        Files.writeString(folder.resolve("2024.counts"), "apples 3");
+        Files.writeString(folder.resolve("2024.counts.owner"), "Ann");
+
         new CountsFolder(folder).clear();
-        assertThat(folder.toFile().list()).containsExactly("scenarios.json");
+        assertThat(folder.toFile().list())
+                .containsExactlyInAnyOrder("scenarios.json", "2024.counts", "2024.counts.owner");
+    }
+
+    @Test
+    void tellsResultsFromOtherJsonFiles() throws Exception {
+        Files.writeString(folder.resolve("scenarios.json"), "{\r\n  \"schema\" : 1,\r\n  \"exitCode\" : 3");
+        Files.writeString(folder.resolve("coverage.json"), "{\"schema\": 1, \"lines\": 80}");
+
+        GeneratedFiles.RESULT.deleteIn(folder);
+
+        assertThat(folder.toFile().list()).containsExactly("coverage.json");
     }
 
     private Path preparedCache(String options) throws PostageException {

@@ -2,6 +2,7 @@ package dev.postage.agent.cache;
 
 import dev.postage.agent.instrument.InstrumentedClass;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -61,9 +62,26 @@ final class GrowingClassCache implements InstrumentedClassCache {
         var unused = file.setLastModified(nowMs);
         File[] files = file.getParentFile().listFiles();
         for (File other : files == null ? new File[0] : files) {
-            if (other.getName().startsWith(PREFIX) && other.lastModified() < nowMs - UNUSED_MS) {
+            if (other.getName().startsWith(PREFIX)
+                    && other.lastModified() < nowMs - UNUSED_MS
+                    && other.isFile()
+                    && isClassCache(other)) {
                 unused = other.delete();
             }
+        }
+    }
+
+    /** The folder may hold the user's own files. The last byte of the magic number differs between versions. */
+    private static boolean isClassCache(File file) {
+        try (FileInputStream in = new FileInputStream(file)) {
+            for (int shift = Long.SIZE - Byte.SIZE; shift > 0; shift -= Byte.SIZE) {
+                if (in.read() != (byte) (CacheFormat.MAGIC >>> shift)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 }

@@ -24,6 +24,10 @@ public final class AgentCompilation {
      */
     public static void limitToFirstCompiler(Instrumentation vm, Path out) {
         File file = new File(out.toString().concat(".directives"));
+        if (file.exists()) {
+            // it may not be the agent's
+            return;
+        }
         try {
             try (OutputStream text = new FileOutputStream(file)) {
                 text.write(directives().getBytes(StandardCharsets.US_ASCII));

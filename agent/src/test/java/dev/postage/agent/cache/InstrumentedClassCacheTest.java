@@ -64,7 +64,10 @@ class InstrumentedClassCacheTest {
     void aFolderReplacesDamagedFilesAndDeletesOnlyItsOwnOldOnes() throws IOException {
         Files.writeString(folder.resolve("postage-classes-" + Integer.toHexString(OWNER.hashCode())), "damaged");
         Path old = Files.setLastModifiedTime(
-                Files.createFile(folder.resolve("postage-classes-0")), FileTime.fromMillis(0));
+                Files.copy(file, folder.resolve("postage-classes-0")), FileTime.fromMillis(0));
+        Path foreign = Files.setLastModifiedTime(
+                Files.writeString(folder.resolve("postage-classes-1"), "first class, second class"),
+                FileTime.fromMillis(0));
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));
 
         addToFolder(OWNER, List.class, 1);
@@ -72,6 +75,7 @@ class InstrumentedClassCacheTest {
         assertThat(InstrumentedClassCache.at(folder, OWNER).find(bytes(List.class)))
                 .isPresent();
         assertThat(old).doesNotExist();
+        assertThat(foreign).exists();
         assertThat(file).exists();
     }
 

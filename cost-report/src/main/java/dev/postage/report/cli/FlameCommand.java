@@ -114,7 +114,8 @@ final class FlameCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        FlameOutput file = FlameOutput.of(console.directory().resolve(output));
+        FlameOutput file =
+                FlameOutput.of(DefaultPage.require(spec, console.directory().resolve(output)));
         CallTreeGraph graph = new CallTreeGraph(console, file, treeOptions.metric(), byOwner);
         if (compared.isEmpty()) {
             PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);

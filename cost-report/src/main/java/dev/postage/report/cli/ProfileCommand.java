@@ -95,7 +95,8 @@ final class ProfileCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws ConfigurationException, LaunchException, IOException, InterruptedException {
-        FlameOutput file = FlameOutput.of(console.directory().resolve(output), ProfileRun.RECORDING);
+        FlameOutput file =
+                FlameOutput.of(DefaultPage.require(spec, console.directory().resolve(output)), ProfileRun.RECORDING);
         UsageException.requireRange("--seconds", seconds, 1, MAX_SECONDS);
         PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
         Optional<Long> messages = arguments.messages().map(Requests::checked);

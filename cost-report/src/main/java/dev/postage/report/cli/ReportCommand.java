@@ -97,7 +97,7 @@ final class ReportCommand implements Callable<Integer> {
             throw new UsageException("'" + measuring.get(0) + "' is for a new measurement, but " + saved.get()
                     + " is a saved one. Leave out one of them");
         }
-        Path page = console.directory().resolve(output);
+        Path page = DefaultPage.require(spec, console.directory().resolve(output));
         OutputFile.require(page);
         if (saved.filter(file -> console.directory().resolve(file).normalize().equals(page.normalize()))
                 .isPresent()) {

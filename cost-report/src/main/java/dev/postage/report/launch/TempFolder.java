@@ -23,7 +23,7 @@ import java.util.HexFormat;
 public final class TempFolder {
     private static final String PREFIX = "postage-";
     private static final int RANDOM_BYTES = 8;
-    private static final String ALL = PREFIX + "?".repeat(2 * RANDOM_BYTES);
+    private static final String ALL = PREFIX + "[0-9a-f]".repeat(2 * RANDOM_BYTES);
 
     private TempFolder() {}
 

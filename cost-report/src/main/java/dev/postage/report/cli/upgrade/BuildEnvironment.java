@@ -1,7 +1,7 @@
 package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.cli.releases.FileTree;
-import dev.postage.report.measure.runner.ResultCache;
+import dev.postage.report.files.Sha256;
 import dev.postage.report.runs.Redaction;
 import java.io.File;
 import java.io.IOException;
@@ -49,7 +49,7 @@ record BuildEnvironment(Map<String, String> variables) {
             settings.put(file.toString(), FileTree.digest(file));
         }
         return machine() + ", " + tools() + ", "
-                + ResultCache.digest(settings + inputs).substring(0, DIGEST_DIGITS);
+                + Sha256.abbreviated(settings + inputs).substring(0, DIGEST_DIGITS);
     }
 
     private List<Path> settingsFiles() {

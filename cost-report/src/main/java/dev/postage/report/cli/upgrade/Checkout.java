@@ -128,6 +128,11 @@ final class Checkout {
         }
     }
 
+    /** Whether an existing file belongs to the private checkout, after following symbolic links. */
+    boolean contains(Path file) throws IOException {
+        return file.toRealPath().startsWith(root.toRealPath());
+    }
+
     private Path aside(Commit commit) {
         return root.getParent().resolveSibling("side-" + commits.indexOf(commit));
     }

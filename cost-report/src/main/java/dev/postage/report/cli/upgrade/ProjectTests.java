@@ -11,6 +11,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Report;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,15 +54,13 @@ final class ProjectTests {
             return;
         }
         for (BuiltModule module : tests.keySet()) {
-            FileTree.delete(baselines(module));
+            deleteBaselines(module, checkout);
         }
         checkout.run(STEP, base, TestSelection.costTests(tests.keySet(), classes(tests), "renew"))
                 .breakdown()
                 .ifPresent(why -> notes.add("The tests of " + before + " did not finish: " + why));
         for (BuiltModule module : tests.keySet()) {
-            if (Files.isDirectory(baselines(module))) {
-                FileTree.copy(baselines(module), kept(module));
-            }
+            copyBaselines(baselines(module), kept(module));
         }
     }
 
@@ -73,10 +72,8 @@ final class ProjectTests {
             return Map.of();
         }
         for (BuiltModule module : tests.keySet()) {
-            FileTree.delete(baselines(module));
-            if (Files.isDirectory(kept(module))) {
-                FileTree.copy(kept(module), baselines(module));
-            }
+            deleteBaselines(module, checkout);
+            copyBaselines(kept(module), baselines(module));
             // tests write no results unless a folder of this name, or target, exists
             Files.createDirectories(module.folder().resolve("build"));
         }
@@ -145,6 +142,35 @@ final class ProjectTests {
     private static Path baselines(BuiltModule module) {
         Path tests = module.folder().resolve(Path.of("src", "test"));
         return (Files.isDirectory(tests) ? tests : module.folder()).resolve("postage");
+    }
+
+    /** A symbolic link could lead out of the private checkout, to the user's own baselines. */
+    private static void deleteBaselines(BuiltModule module, Checkout checkout) throws IOException, LaunchException {
+        for (Path file : baselineFiles(baselines(module))) {
+            if (!checkout.contains(file)) {
+                throw new LaunchException(
+                        "the comparison would replace " + file.toRealPath()
+                                + ", which a symbolic link in the repository points to. Use a relative link within the repository");
+            }
+            Files.delete(file);
+        }
+    }
+
+    private static void copyBaselines(Path from, Path to) throws IOException {
+        for (Path file : baselineFiles(from)) {
+            FileTree.copy(file, to.resolve(from.toRealPath().relativize(file)));
+        }
+    }
+
+    /** The folder may also be a module or a package of the project. */
+    private static List<Path> baselineFiles(Path folder) throws IOException {
+        List<Path> baselines = new ArrayList<>();
+        for (Path file : FileTree.files(Files.exists(folder) ? folder.toRealPath() : folder, "*.txt")) {
+            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("baseline-version ")) {
+                baselines.add(file);
+            }
+        }
+        return baselines;
     }
 
     private Path kept(BuiltModule module) {

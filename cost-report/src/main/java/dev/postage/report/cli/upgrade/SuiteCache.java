@@ -5,17 +5,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.report.cli.releases.FileTree;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.WorkingCopy;
-import dev.postage.report.files.PrivateFolder;
+import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.TempFolder;
 import dev.postage.report.measure.runner.ResultCache;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
@@ -36,9 +32,6 @@ import java.util.zip.CheckedInputStream;
  */
 final class SuiteCache {
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    /** How many projects keep their instrumented classes, which take 20 MB or more for each. */
-    private static final int MAX_PROJECTS = 8;
 
     private final WorkingCopy repository;
     private final ResultCache results;
@@ -129,22 +122,7 @@ final class SuiteCache {
 
     /** The folder for the project's instrumented classes; {@code scratch} if there is no cache, or it is not writable. */
     Path classFolder(Path scratch) {
-        try {
-            Path all = PrivateFolder.makeAll(
-                    results.root().orElse(scratch).toAbsolutePath().resolve("suites"));
-            Path own = PrivateFolder.makeAll(
-                    all.resolve(ResultCache.digest(repository.root().toString())));
-            Files.setLastModifiedTime(own, FileTime.from(Instant.now()));
-            try (Stream<Path> projects = Files.list(all)) {
-                projects.map(folder -> Map.entry(folder, -folder.toFile().lastModified()))
-                        .sorted(Map.Entry.comparingByValue())
-                        .skip(MAX_PROJECTS)
-                        .forEach(unused -> TempFolder.removeAll(unused.getKey()));
-            }
-            return own;
-        } catch (IOException e) {
-            return scratch;
-        }
+        return results.classFolder(repository.root()).orElse(scratch);
     }
 
     private Map<String, String> digests(Map<String, List<Jar>> libraries) throws IOException {
@@ -154,7 +132,7 @@ final class SuiteCache {
             for (Jar jar : module.getValue()) {
                 jars.add(checksum(jar.file()));
             }
-            digests.put(module.getKey(), ResultCache.digest(jars.toString()));
+            digests.put(module.getKey(), Sha256.abbreviated(jars.toString()));
         }
         return digests;
     }

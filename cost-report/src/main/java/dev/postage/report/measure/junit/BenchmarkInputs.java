@@ -1,11 +1,11 @@
 package dev.postage.report.measure.junit;
 
+import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.classpath.ClassPath;
 import dev.postage.report.launch.classpath.CodeSource;
 import dev.postage.report.launch.classpath.CodeSources;
-import dev.postage.report.measure.runner.ResultCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ public final class BenchmarkInputs {
         String className = benchmark.method().replaceFirst("#.*", "");
         String code =
                 digests.computeIfAbsent(List.of(classPath.locations(), className), key -> digest(className, content));
-        return ResultCache.digest(
+        return Sha256.abbreviated(
                 List.of(code, classPath.java().otherOptions(), classPath.java().arguments(), program.inputs())
                         .toString());
     }
@@ -50,6 +50,6 @@ public final class BenchmarkInputs {
         List<String> classes = ReachableClasses.from(className, content).stream()
                 .map(type -> type.name() + " " + type.digest())
                 .toList();
-        return ResultCache.digest(classes + " " + content.others);
+        return Sha256.abbreviated(classes + " " + content.others);
     }
 }

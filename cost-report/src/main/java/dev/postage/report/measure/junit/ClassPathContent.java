@@ -1,7 +1,7 @@
 package dev.postage.report.measure.junit;
 
 import dev.postage.agent.counts.BuildOutput;
-import dev.postage.report.measure.runner.ResultCache;
+import dev.postage.report.files.Sha256;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -97,7 +97,7 @@ final class ClassPathContent {
     }
 
     private void addLibrary(List<? extends ZipEntry> files) {
-        others.add(ResultCache.digest(files.stream()
+        others.add(Sha256.abbreviated(files.stream()
                 .filter(file -> !BUILD_INFO.matcher(file.getName()).matches())
                 .map(file -> file.getName() + " " + file.getCrc())
                 .sorted()
@@ -120,7 +120,7 @@ final class ClassPathContent {
     /** Returns a digest that ignores line endings, which Git may convert. */
     private String addText(String text) {
         inResources.add(text);
-        return ResultCache.digest(
+        return Sha256.abbreviated(
                 text.lines().map(line -> SECRET.matcher(line).replaceAll("")).collect(Collectors.joining("\n")));
     }
 

@@ -1,10 +1,10 @@
 package dev.postage.report.measure.junit;
 
+import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.classpath.ClassPath;
 import dev.postage.report.launch.classpath.CodeSource;
 import dev.postage.report.launch.classpath.CodeSources;
-import dev.postage.report.measure.runner.ResultCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class InputReader {
         Set<String> names = new HashSet<>(content.inResources.settings);
         classes.forEach(type -> names.addAll(type.mentions().settings));
         return new TestInputs(
-                ResultCache.digest(digests + " " + content.others).substring(0, DIGITS),
+                Sha256.abbreviated(digests + " " + content.others).substring(0, DIGITS),
                 settings(names, program, options));
     }
 

@@ -10,7 +10,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.measure.runner.ResultCache;
+import dev.postage.report.files.Sha256;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.OwnCode;
@@ -157,7 +157,7 @@ record SharedCounts(String ownCode, SortedMap<String, Range> ranges) {
 
     private static String ownCode(Cost cost) {
         OwnCode own = OwnCode.of(cost.runs().fingerprint());
-        return ResultCache.digest(
+        return Sha256.abbreviated(
                 cost.figures().messages() + " " + ownMethods(Recorded.of(cost).methods(), own));
     }
 

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.files.CacheFolder;
 import dev.postage.report.files.PrivateFolder;
 import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.ChildJvm;
@@ -19,14 +20,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
-import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -41,9 +39,6 @@ import java.util.zip.CRC32C;
 record ClassCache(Optional<Path> folder) {
     /** Names the folder, or says {@code off}. */
     static final String VARIABLE = "POSTAGE_CACHE";
-
-    private static final String PART = ".part";
-    private static final long MAX_COPY_MS = 3_600_000;
 
     /** The temporary folder of a command or a test run, whose random name must not be part of a key. */
     private static final Pattern RUN_FOLDER = Pattern.compile("postage-([0-9a-f]{16}|junit\\d+)");
@@ -123,7 +118,7 @@ record ClassCache(Optional<Path> folder) {
             return false;
         }
         try {
-            Path cached = folder.get().resolve(fileName(key));
+            Path cached = new CacheFolder(folder.get(), key.suffix()).entry(id(key));
             if (!Files.isRegularFile(cached)) {
                 return false;
             }
@@ -154,54 +149,23 @@ record ClassCache(Optional<Path> folder) {
         }
         try {
             PrivateFolder.makeAll(folder.get());
-            Path part = Files.createTempFile(folder.get(), "woven", PART);
+            CacheFolder kind = new CacheFolder(folder.get(), key.suffix());
+            Path entry = kind.entry(id(key));
+            Path part = Files.createTempFile(folder.get(), entry.getFileName() + ".", ".part");
             try {
                 Files.copy(content, part, StandardCopyOption.REPLACE_EXISTING);
-                Files.move(part, folder.get().resolve(fileName(key)), StandardCopyOption.ATOMIC_MOVE);
+                Files.move(part, entry, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(part);
             }
-            for (Path left : latest(PART)) {
-                // left behind by a command that was killed while copying
-                if (left.toFile().lastModified() < System.currentTimeMillis() - MAX_COPY_MS) {
-                    Files.deleteIfExists(left);
-                }
+            if (key.suffix().equals(PROGRAM)) {
+                kind.keepBytes(MAX_BYTES_OF_PROGRAMS);
+            } else {
+                kind.keepLatest("", MAX_JDK_FILES);
             }
-            removeOldest(latest(SUFFIX), MAX_JDK_FILES, file -> 1);
-            removeOldest(latest(STARTUP), MAX_JDK_FILES, file -> 1);
-            removeOldest(latest(PATCH), MAX_JDK_FILES, file -> 1);
-            removeOldest(
-                    latest(PROGRAM),
-                    MAX_BYTES_OF_PROGRAMS,
-                    file -> file.toFile().length());
         } catch (IOException e) {
             // the next command instruments them again
             return;
-        }
-    }
-
-    private List<Path> latest(String suffix) throws IOException {
-        try (Stream<Path> files = Files.list(folder.orElseThrow())) {
-            // read each time once, because other commands may change it during the sort
-            return files.filter(file -> file.toString().endsWith(suffix))
-                    .map(file -> new Used(file, file.toFile().lastModified()))
-                    .sorted(Comparator.comparingLong(Used::time).reversed())
-                    .map(Used::file)
-                    .toList();
-        }
-    }
-
-    /** A file and when it was last used. */
-    private record Used(Path file, long time) {}
-
-    private static void removeOldest(List<Path> latestFirst, long capacity, ToLongFunction<Path> size)
-            throws IOException {
-        long used = 0;
-        for (Path file : latestFirst) {
-            used += size.applyAsLong(file);
-            if (used > capacity) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 
@@ -227,7 +191,7 @@ record ClassCache(Optional<Path> folder) {
     }
 
     /** Depends on no location or date of the JDK and the agent, so that a cache can be restored on another machine. */
-    private static String fileName(Key key) throws IOException {
+    private static String id(Key key) throws IOException {
         Path home = key.jvm().java().home();
         MessageDigest digest = Sha256.create();
         digest.update(sums(home.resolve("lib").resolve("modules"), MODULES_INDEX_BYTES));
@@ -235,7 +199,7 @@ record ClassCache(Optional<Path> folder) {
         digest.update(key.variant().getBytes(StandardCharsets.UTF_8));
         digest.update(Files.readAllBytes(home.resolve("release")));
         digest.update(sums(key.jvm().agent().jar(), Long.MAX_VALUE));
-        return HexFormat.of().formatHex(digest.digest(), 0, 16) + key.suffix();
+        return HexFormat.of().formatHex(digest.digest(), 0, 16);
     }
 
     /** The size of a file, and two checksums of its beginning. SHA-256 would take longer than everything else here. */

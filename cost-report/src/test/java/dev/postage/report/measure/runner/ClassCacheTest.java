@@ -2,6 +2,8 @@ package dev.postage.report.measure.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.files.CacheFolder;
+import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.AgentOptions;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Clock;
@@ -14,13 +16,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClassCacheTest {
     @TempDir
@@ -111,6 +121,58 @@ class ClassCacheTest {
         }
         assertThat(kept()).isEqualTo(12);
         assertThat(cache.copy(ClassCache.Key.ofJdk(jvm(), Clock.REAL), target)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void losesNoForeignFileWhateverItsName(long seed) throws IOException {
+        Path root = cache.folder().orElseThrow();
+        Set<Path> foreign = foreignFiles(root, new Random(seed));
+        ResultCache results = new ResultCache(Map.of("POSTAGE_CACHE", root.toString()));
+
+        for (int i = 0; i < 15; i++) {
+            for (String suffix : List.of(".woven", ".startup", ".patch", ".program")) {
+                cache.store(new ClassCache.Key(jvm(), "variant " + i, suffix), woven);
+            }
+            results.add("key", "text " + i);
+            Files.writeString(
+                    results.classFolder(Path.of("project" + i)).orElseThrow().resolve("postage-classes-1"), "POSTAGEY");
+        }
+        new CacheFolder(root, ".program").keepBytes(0);
+        new CacheFolder(root.resolve("results"), ".result").keepBytes(0);
+
+        assertThat(foreign).allSatisfy(file -> assertThat(file).hasContent("mine"));
+        try (Stream<Path> files = Files.walk(root)) {
+            assertThat(files.filter(Files::isRegularFile)).hasSize(foreign.size() + 3 * 12 + 8);
+        }
+    }
+
+    /** Old files with every pattern of name that any release uses. Each {@code #} stands for four hexadecimal digits. */
+    private static Set<Path> foreignFiles(Path root, Random random) throws IOException {
+        Set<Path> files = new HashSet<>();
+        for (String place : List.of("", "results/", "suites/", "suites/########/", "suites/########-###/")) {
+            for (String stem : List.of(
+                    "#",
+                    "########",
+                    "########-###",
+                    "################",
+                    Sha256.abbreviated("key") + "########-###",
+                    "woven#",
+                    "postage-####",
+                    "postage-classes-##")) {
+                for (String suffix : List.of("", ".woven", ".startup", ".patch", ".program", ".result", ".jar")) {
+                    for (String ending : List.of("", ".part", ".42.part")) {
+                        Path file = root.resolve(Pattern.compile("#")
+                                .matcher(place + stem + suffix + ending)
+                                .replaceAll(any -> HexFormat.of().toHexDigits((short) random.nextInt())));
+                        Files.createDirectories(file.getParent());
+                        files.add(Files.setLastModifiedTime(
+                                Files.writeString(file, "mine"), FileTime.fromMillis(random.nextInt(1_000_000))));
+                    }
+                }
+            }
+        }
+        return files;
     }
 
     @Test
