@@ -83,7 +83,8 @@ final class CompareMavenIT {
 
         assertThat(cached.err()).contains("reusing the counts of main");
         assertThat(cached.out()).contains("cannot reach: core; tool.").doesNotContain("NOT CHECKED");
-        assertThat(builds.toFile().list()).hasSize(3);
+        // one more build, and two for the same comparison without a cache
+        assertThat(builds.toFile().list()).hasSize(2 + 1 + 2);
     }
 
     @Test

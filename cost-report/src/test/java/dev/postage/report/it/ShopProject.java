@@ -73,8 +73,30 @@ record ShopProject(Path folder) {
 
     /** Compares the working tree with its commit, from one of its folders. */
     CommandLineRun compareIn(String place, String... arguments) throws IOException {
+        return withCache(cache -> compare(cache, place, arguments));
+    }
+
+    /** A command that takes the value of {@code POSTAGE_CACHE}. */
+    interface Comparison {
+        CommandLineRun run(String cache) throws IOException;
+    }
+
+    /** Runs a comparison. If it reuses the base's counts, it must report the same as it does without a cache. */
+    CommandLineRun withCache(Comparison comparison) throws IOException {
+        CommandLineRun run = comparison.run(folder.resolve("cache").toString());
+        if (run.err().contains("reusing the counts")) {
+            assertThat(report(run)).isEqualTo(report(comparison.run("off").ends(run.exitCode())));
+        }
+        return run;
+    }
+
+    private static String report(CommandLineRun run) {
+        return run.out().replaceAll("\\s+", " ").replaceAll("\\S+\\.log", "LOG");
+    }
+
+    private CommandLineRun compare(String cache, String place, String... arguments) throws IOException {
         Map<String, String> variables = new HashMap<>(System.getenv());
-        variables.put("POSTAGE_CACHE", folder.resolve("cache").toString());
+        variables.put("POSTAGE_CACHE", cache);
         variables.remove("GITHUB_STEP_SUMMARY");
         TestConsole console = new TestConsole(folder.resolve("shop").resolve(place), variables);
         String[] command = Stream.concat(Stream.of("compare", "main"), Stream.of(arguments))

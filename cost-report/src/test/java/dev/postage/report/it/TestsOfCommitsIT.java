@@ -116,10 +116,11 @@ final class TestsOfCommitsIT {
     }
 
     private CommandLineRun compare() throws IOException {
-        CommandLineRun run = CommandLineRun.of(
-                folder.resolve("shop"),
-                Map.of("POSTAGE_CACHE", folder.resolve("cache").toString()),
-                console -> console.execute("upgrade", "--base", "HEAD", "--tests"));
+        CommandLineRun run = new ShopProject(folder)
+                .withCache(cache -> CommandLineRun.of(
+                        folder.resolve("shop"),
+                        Map.of("POSTAGE_CACHE", cache),
+                        console -> console.execute("upgrade", "--base", "HEAD", "--tests")));
         assertThat(run.out().lines()).hasSizeLessThanOrEqualTo(25);
         return run;
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,10 +24,23 @@ record BuildEnvironment(Map<String, String> variables) {
     private static final Pattern READ_BY_TOOLS = Pattern.compile(
             "CI|TZ|LANG|LANGUAGE|JAVA_HOME|.*JAVA.*_OPT(ION)?S|MAVEN_(OPTS|ARGS|CONFIG|HOME)|GRADLE_OPTS|(LC|ORG_GRADLE_PROJECT|SPRING|QUARKUS|MICRONAUT)_.*");
 
-    /** These identify a job or a shell. */
-    private static final Pattern PER_RUN = Pattern.compile(
-            "(GITHUB|RUNNER|ACTIONS|CI|BUILD|GIT|POSTAGE|BUILDKITE|CIRCLE|BITBUCKET)_.*"
-                    + "|SSH_(AUTH_SOCK|AGENT_PID|CLIENT|CONNECTION|TTY)|JOB_(ID|.*NAME|.*URL)|INVOCATION_ID|JOURNAL_STREAM|(OLD)?PWD|HOSTNAME");
+    /** Build servers set many variables with these prefixes, so one only counts if the project spells out its name. */
+    private static final Pattern OF_SERVERS =
+            Pattern.compile("(GITHUB|RUNNER|ACTIONS|CI|BUILD|GIT|JOB|BUILDKITE|CIRCLE|BITBUCKET)_(.*)");
+
+    /** What follows such a prefix in a variable that identifies a job or a commit. */
+    private static final Pattern IDENTIFIER = Pattern.compile(
+            "(.*_|BUILD|SOURCE)?(UUID|I?ID|NUM|NUMBER|ATTEMPT|SHA1?|COMMIT|REF|BRANCH|TAG|NAME|URL|TIMESTAMP|ACTOR)|COMMIT_.*|SOURCEVERSION|STEP_SUMMARY|OUTPUT");
+
+    private static final Pattern PER_PROCESS = Pattern.compile(
+            "POSTAGE_.*|GITHUB_(ENV|PATH)|SSH_(AUTH_SOCK|AGENT_PID|CLIENT|CONNECTION|TTY)|INVOCATION_ID|JOURNAL_STREAM|(OLD)?PWD|HOSTNAME");
+
+    /** Unlike {@code SORT_KEY} or {@code PASSWORD_ENCODER}, such a name leaves no doubt. */
+    private static final Pattern CREDENTIAL = Pattern.compile(
+            "(?i).*(passw(or)?d|passphrase|secret|credentials?|token|_pwd?|(api|access|secret|private)_?key)");
+
+    private static final Pattern GENERATED = Pattern.compile("(?=.*\\d)(?=.*[a-zA-Z])[\\w+/=.-]{20,}");
+    private static final int SHORTEST_CREDENTIAL = 6;
 
     /** Settings may hold passwords and build servers upload the cache, so their digest is too short to confirm a guess. */
     private static final int DIGEST_DIGITS = 4;
@@ -39,10 +53,9 @@ record BuildEnvironment(Map<String, String> variables) {
     String describe(SettingNames named, String inputs) throws IOException {
         Map<String, String> settings = new TreeMap<>();
         variables.forEach((name, value) -> {
-            if (READ_BY_TOOLS.matcher(name).matches()
-                    || (named.covers(name) && !PER_RUN.matcher(name).matches())) {
+            if (READ_BY_TOOLS.matcher(name).matches() || isRead(name, named)) {
                 // a token may be new in every job
-                settings.put(name, Redaction.suggestsSecret(name) && !value.isEmpty() ? "set" : value);
+                settings.put(name, isCredential(name, value) ? "set" : value);
             }
         });
         for (Path file : settingsFiles()) {
@@ -52,11 +65,29 @@ record BuildEnvironment(Map<String, String> variables) {
                 + Sha256.abbreviated(settings + inputs).substring(0, DIGEST_DIGITS);
     }
 
+    private static boolean isRead(String name, SettingNames named) {
+        Matcher server = OF_SERVERS.matcher(name);
+        return !PER_PROCESS.matcher(name).matches()
+                && (server.matches()
+                        ? named.variables().contains(name)
+                                && !IDENTIFIER.matcher(server.group(2)).matches()
+                        : named.covers(name));
+    }
+
+    /** A doubtful value stays in the key: a needless miss only costs time, but a wrong hit changes the verdict. */
+    private static boolean isCredential(String name, String value) {
+        return CREDENTIAL.matcher(name).matches()
+                ? value.length() >= SHORTEST_CREDENTIAL
+                        && Redaction.value("", value).equals(Redaction.HIDDEN)
+                : Redaction.suggestsSecret(name) && GENERATED.matcher(value).matches();
+    }
+
     private List<Path> settingsFiles() {
         Path home = Path.of(variables.getOrDefault("HOME", System.getProperty("user.home")));
         Path gradle = home.resolve(variables.getOrDefault("GRADLE_USER_HOME", ".gradle"));
         return Stream.concat(
-                        Stream.of(".m2/settings.xml", ".mavenrc").map(home::resolve),
+                        Stream.of(".m2/settings.xml", ".m2/toolchains.xml", ".mavenrc")
+                                .map(home::resolve),
                         Stream.of("gradle.properties", "init.gradle", "init.gradle.kts", "init.d")
                                 .map(gradle::resolve))
                 .toList();

@@ -164,7 +164,7 @@ final class CommitComparison {
         uncheckedModules.addAll(before.troubles().keySet());
         notes.addAll(new ComparisonNotes(base.name(), before, counted, suites).sentences());
         notes.addAll(suites.build().adjustments().notes());
-        counted.ifPresent(side -> notes.addAll(side.build().adjustments().notes()));
+        notes.addAll(before.notes());
         if (!new Account(ReportDocument.merged(reports)).uncheckedMethods().isEmpty()) {
             suites.build().adjustments().howToRunOtherTests().ifPresent(notes::add);
         }

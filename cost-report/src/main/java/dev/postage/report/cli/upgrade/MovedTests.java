@@ -38,7 +38,8 @@ final class MovedTests {
                 followed(before.failing()),
                 followed(before.unfinished()),
                 followed(before.skipped()),
-                before.methods());
+                before.methods(),
+                before.notes());
     }
 
     private List<ReportedTest> followed(List<ReportedTest> tests) {

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param failing the tests that fail without the agent too
  * @param unfinished the tests that were counted only up to a failure
  * @param methods the main code by module and class
+ * @param notes what Postage changed about the build
  */
 record SavedSuites(
         Map<String, String> baselines,
@@ -44,7 +45,8 @@ record SavedSuites(
         List<ReportedTest> failing,
         List<ReportedTest> unfinished,
         List<ReportedTest> skipped,
-        Map<String, Map<String, List<Method>>> methods) {
+        Map<String, Map<String, List<Method>>> methods,
+        List<String> notes) {
 
     record Method(String name, String digest) {}
 
@@ -80,7 +82,8 @@ record SavedSuites(
                 counted.failing(),
                 counted.unfinished(),
                 List.copyOf(counted.outcomes().skipped()),
-                methods);
+                methods,
+                counted.build().adjustments().notes());
     }
 
     private static Map<String, List<Method>> methods(ProjectCode code) {
@@ -137,7 +140,13 @@ record SavedSuites(
                 .filter(test -> !build.unreached().contains(test.module()))
                 .toList();
         return new SavedSuites(
-                tested, troubles, reached.apply(failing), reached.apply(unfinished), reached.apply(skipped), built);
+                tested,
+                troubles,
+                reached.apply(failing),
+                reached.apply(unfinished),
+                reached.apply(skipped),
+                built,
+                notes);
     }
 
     /** Puts a module's baseline where a {@link SuiteGate} in this directory looks for it. */

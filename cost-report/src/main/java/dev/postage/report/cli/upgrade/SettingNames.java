@@ -25,7 +25,8 @@ record SettingNames(Set<String> variables, Set<String> properties) {
     private static final String[] CODE = {":!.github", ":!*mvnw*", ":!*gradlew*", ":!*.sh", ":!*.md"};
     private static final String[] CONFIGURATION = {"*application*.y*ml", "*bootstrap*.y*ml", "*application*.properties"
     };
-    private static final String VARIABLE = "(env[.]|[$][{]|['\"])[A-Z][A-Z0-9_]+";
+    private static final String VARIABLE = "(env[.]|[$][{]|['\"])[A-Z][A-Z0-9_]+"
+            + "|([$][{]env[.]|(env|[eE]nvironmentVariable)[][().a-zA-Z =]*['\"])[a-zA-Z0-9_]+";
 
     /** A name with several parts in quotes or a placeholder, or any name that is declared as a property or prefix. */
     private static final String PROPERTY = "(([$][{]|['\"])[a-z][a-zA-Z0-9]*[.-]"
@@ -40,7 +41,7 @@ record SettingNames(Set<String> variables, Set<String> properties) {
         libraries.stream().map(Jar::file).distinct().forEach(jar -> properties.addAll(declaredBy(jar)));
         return new SettingNames(
                 repository.search(commit.hash(), VARIABLE, CODE).stream()
-                        .map(match -> match.replaceFirst("^[^A-Z]*", ""))
+                        .map(match -> match.replaceFirst("^.*\\W", ""))
                         .collect(Collectors.toSet()),
                 properties.stream()
                         .map(match -> match.replaceAll("^.*[^\\w.-]|[._-]", "").toLowerCase(Locale.ROOT))
@@ -69,6 +70,8 @@ record SettingNames(Set<String> variables, Set<String> properties) {
                 return true;
             }
         }
-        return variables.contains(variable);
+        // a name may be put together, as in "SHOP_" + key
+        return variables.contains(variable)
+                || variables.stream().anyMatch(name -> name.endsWith("_") && variable.startsWith(name));
     }
 }

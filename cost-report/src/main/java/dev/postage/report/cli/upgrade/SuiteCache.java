@@ -75,7 +75,9 @@ final class SuiteCache {
         Optional<SavedSuites> found = results.find(
                 key,
                 text -> parse(text, now)
-                        .filter(entry -> entry.suites().baselines().keySet().stream()
+                        .filter(entry -> entry.libraries().keySet().stream()
+                                .filter(module -> digests.containsKey(module)
+                                        || entry.suites().baselines().containsKey(module))
                                 .allMatch(module ->
                                         Objects.equals(entry.libraries().get(module), digests.get(module))))
                         .map(Entry::suites));

@@ -27,12 +27,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When the cached counts of a commit are reused. */
 final class SuiteCacheIT {
     private static final ReportedTest SKIPPED = new ReportedTest("", "TillTest", "stores");
-    private static final SavedSuites SAVED =
-            new SavedSuites(Map.of("", "costs"), Map.of(), List.of(), List.of(), List.of(SKIPPED), Map.of());
+    private static final SavedSuites SAVED = new SavedSuites(
+            Map.of("", "costs"), Map.of(), List.of(), List.of(), List.of(SKIPPED), Map.of(), List.of("A note."));
 
     private static final String ADD_SUBMODULE =
             "git clone -q . lib && git submodule add -q ./lib && git commit -qm Lib";
@@ -53,6 +55,7 @@ final class SuiteCacheIT {
         Files.writeString(project.resolve("Till.java"), """
                 getenv("TILL_SIZE"); getenv("TILL_TOKEN"); getenv("GITHUB_SHA"); print("term", "${session}");
                 @ConfigurationProperties("shop") @ConfigMapping(prefix = "my-cart") @Value("${tax.top-rate:19}")
+                getenv("COUNTRY_CODE"); getenv("SORT_KEY"); getenv("BUILD_MODE"); getenv().get("mode"); getenv("VAT_" + land);
                 @Value("${discount}") @ConfigProperty(name = "greeting")
                 """);
         Files.writeString(project.resolve("application.yml"), "stock:\n  term: 1\nbuild:\n  id: 1\n");
@@ -115,6 +118,26 @@ final class SuiteCacheIT {
             assertThat(find(Set.of())).as(name).isEmpty();
             variables.remove(name);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COUNTRY_CODE, DE, US, false",
+        "SORT_KEY, customer, description, false",
+        "SHOP_PASSWORD_ENCODER, bcrypt, argon2, false",
+        "SHOP_CHECK_TOKEN, enabled, disabled, false",
+        "BUILD_MODE, quick, full, false",
+        "mode, quick, full, false",
+        "VAT_DE, 7, 19, false",
+        "SHOP_PASSWORD, hunter2, hunter3, true",
+        "SHOP_AUTH, 4f1c09be77aa0d3e5b62, 9d20c4e1f0ab35c8e7d1, true"
+    })
+    void ignoresOnlyTheValuesOfCredentials(String name, String before, String now, boolean reused) throws Exception {
+        variables.put(name, before);
+        cacheTheWorkingTree();
+        variables.put(name, now);
+
+        assertThat(find(Set.of()).isPresent()).isEqualTo(reused);
     }
 
     @Test
