@@ -6,25 +6,23 @@ import dev.postage.report.sample.StoredRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writing a released baseline again gives the same text, so reading it has lost nothing. */
 final class StoredBaselinesTest {
-    private static final Path BASELINES = StoredRelease.FOLDER.resolve("baselines");
-
-    @Test
-    void readsSizesAndServicesWhole() throws IOException {
-        Path file = BASELINES.resolve("main.txt");
+    @ParameterizedTest
+    @CsvSource({"8cb5178, main", "66019e04, benchmark"})
+    void readsScenariosWhole(StoredRelease release, String name) throws IOException {
+        Path file = release.files().resolve("baselines/" + name + ".txt");
 
         assertThat(BaselineWriter.text(BaselineReader.read(file))).isEqualTo(Files.readString(file));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"suite", "snapshot"})
-    void readsTestsAndRequestsWhole(String name) throws IOException {
-        Path file = BASELINES.resolve(name + ".tests");
+    @CsvSource({"8cb5178, suite", "8cb5178, snapshot", "66019e04, suite"})
+    void readsTestsAndRequestsWhole(StoredRelease release, String name) throws IOException {
+        Path file = release.files().resolve("baselines/" + name + ".tests");
 
         assertThat(SuiteFileWriter.text(BaselineReader.readSuite(name, file))).isEqualTo(Files.readString(file));
     }

@@ -6,27 +6,31 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.CountsWriter;
+import dev.postage.report.document.Acceptor;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.sample.StoredRelease;
+import dev.postage.report.verdict.AcceptLine;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The counts files, snapshots and JSON results of a release open whole and keep their verdicts. */
 final class StoredResultsTest extends ReadCommandFixture {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @BeforeEach
-    void copyFiles() throws IOException {
-        StoredRelease.copyTo(folder);
-    }
-
     @ParameterizedTest
-    @ValueSource(strings = {"scenario.counts", "sql.counts", "suite-same.counts", "snapshot-same/shop.counts"})
-    void readsEveryBlockOfACountsFile(String name) throws IOException {
+    @CsvSource({
+        "8cb5178, scenario.counts",
+        "8cb5178, sql.counts",
+        "8cb5178, suite-same.counts",
+        "8cb5178, snapshot-same/shop.counts",
+        "66019e04, suite-same.counts"
+    })
+    void readsEveryBlockOfACountsFile(StoredRelease release, String name) throws IOException {
+        release.copyTo(folder);
         Path copy = folder.resolve("copy.counts");
 
         CountsWriter.write(CountsReader.read(folder.resolve(name)), copy);
@@ -35,8 +39,13 @@ final class StoredResultsTest extends ReadCommandFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"suite, suite-same.counts, suite-grown.counts", "snapshot, snapshot-same, snapshot-grown"})
-    void countsKeepTheirVerdicts(String baseline, String same, String grown) throws IOException {
+    @CsvSource({
+        "8cb5178, suite, suite-same.counts, suite-grown.counts",
+        "8cb5178, snapshot, snapshot-same, snapshot-grown",
+        "66019e04, suite, suite-same.counts, suite-grown.counts"
+    })
+    void countsKeepTheirVerdicts(StoredRelease release, String baseline, String same, String grown) throws IOException {
+        release.copyTo(folder);
         assertThat(read(0, same, "--baseline", baseline).out()).containsPattern(": [12] pass");
         assertThat(read(3, grown, "--baseline", baseline, "--json", "now.json").out())
                 .contains("Shop.order(Shop.java:11) has changed");
@@ -47,9 +56,35 @@ final class StoredResultsTest extends ReadCommandFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"main.json", "suite.json", "snapshot.json"})
-    void aResultIsReadWholeAndStillFails(String name) throws Exception {
+    @CsvSource({
+        "8cb5178, main.json, 3, Shop.order(Shop.java:11)",
+        "8cb5178, suite.json, 3, Shop.order(Shop.java:11)",
+        "8cb5178, snapshot.json, 3, Shop.order(Shop.java:11)",
+        "66019e04, suite.json, 3, Shop.order(Shop.java:11)",
+        "66019e04, benchmark.json, 3, Bench.fills(Bench.java:6)",
+        "66019e04, compare.json, 3, Postage-Accept: shop.Sku#valid +1200%",
+        "66019e04, accepted.json, 0, 4 notices (accepted)"
+    })
+    void aResultIsReadWholeAndKeepsItsVerdict(StoredRelease release, String name, int exitCode, String finding)
+            throws Exception {
+        release.copyTo(folder);
         assertThat(ReportDocument.read(text(name)).json()).isEqualTo(text(name));
-        assertThat(run(3, "merge", name, "-o", "report.html").out()).contains("Shop.order(Shop.java:11)");
+        assertThat(run(exitCode, "merge", name, "-o", "report.html").out()).contains(finding);
+    }
+
+    @Test
+    void aLineInACommitMessageStillAcceptsItsCost() throws Exception {
+        new StoredRelease("66019e04").copyTo(folder);
+        AcceptLine line =
+                AcceptLine.parse("213a74d", text("accept.txt").strip()).orElseThrow();
+
+        ReportDocument accepted = new Acceptor(ReportDocument.read(text("compare.json")), List.of(line)).accepted();
+
+        assertThat(accepted.exitCode()).isZero();
+        assertThat(accepted.suites().get(0).limits())
+                .isEqualTo(ReportDocument.read(text("accepted.json"))
+                        .suites()
+                        .get(0)
+                        .limits());
     }
 }

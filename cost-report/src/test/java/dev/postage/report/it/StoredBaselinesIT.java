@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A release's {@code postage.yaml} and baseline, with sizes and a service, still gate today's measurements. */
+/** The baselines of earlier releases, with sizes, a service and a benchmark, still gate today's measurements. */
 @Tag("ci")
 final class StoredBaselinesIT {
     @TempDir
@@ -22,13 +22,31 @@ final class StoredBaselinesIT {
     @Test
     void passesTheSameProgramAndFailsAQuadraticOne() throws IOException {
         assumeTrue(Runtime.version().feature() == 17, "the baseline was saved on Java 17");
-        StoredRelease.copyTo(folder);
+        new StoredRelease("8cb5178").copyTo(folder);
         String source = Files.readString(folder.resolve("Shop.java.txt"));
 
         assertThat(check(source).ends(0).out()).contains("4 scenarios", "predicted at size 1,000", "(2 limits and");
         assertThat(check(source.replace("j < 2", "j < items")).ends(3).out())
                 .contains("Quadratic instead of linear", "postage.yaml:11", "service GET /orders", "objects<=+2%+2")
                 .contains("Shop.order(Shop.java:11) makes other lines run more often", "2 fail");
+    }
+
+    @Test
+    void passesTheSameBenchmarkAndFailsOneMoreObject() throws IOException {
+        assumeTrue(Runtime.version().feature() == 17, "the baseline was saved on Java 17");
+        new StoredRelease("66019e04").copyTo(folder);
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        String members = """
+                @Param("3") int arrays;
+                @Benchmark public void fills(Blackhole hole) { for (int i = 0; i < arrays; i++) hole.consume(new byte[8]); }
+                """;
+
+        project.compile(members, "");
+        assertThat(project.run("count --baseline benchmark").ends(0).out()).contains("1 pass");
+
+        project.compile(members.replace("i < arrays", "i <= arrays"), "");
+        assertThat(project.run("count --baseline benchmark").ends(3).out())
+                .contains("4 objects instead of 3", "Bench.fills(Bench.java:6)");
     }
 
     private CommandLineRun check(String source) throws IOException {

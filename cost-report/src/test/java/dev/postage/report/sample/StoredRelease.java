@@ -7,16 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The files that commit 8cb5178 wrote for a small shop. The README in their folder lists them. */
-public final class StoredRelease {
-    public static final Path FOLDER = Path.of("src/test/resources/8cb5178");
-
-    private StoredRelease() {}
+/** The files that a released commit wrote for a small shop. The README in their folder lists them. */
+public record StoredRelease(String commit) {
+    /** Where the files are kept. */
+    public Path files() {
+        return Path.of("src/test/resources", commit);
+    }
 
     /** Copies the files into a folder, and unpacks those in the archive. */
-    public static void copyTo(Path folder) throws IOException {
-        copy(FOLDER, folder);
-        try (FileSystem archive = FileSystems.newFileSystem(FOLDER.resolve("results.zip"))) {
+    public void copyTo(Path folder) throws IOException {
+        copy(files(), folder);
+        try (FileSystem archive = FileSystems.newFileSystem(files().resolve("results.zip"))) {
             copy(archive.getPath("/"), folder);
         }
     }
