@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * @param settings each as {@code NAME=VALUE}
  */
 record Git(Path directory, Map<String, String> variables, List<String> settings, Cleanup cleanup) {
+    static final int SHA_1_DIGITS = 40;
+
     /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
     private static final List<String> SETTINGS = List.of(
             "core.hooksPath=/dev/null",
@@ -38,6 +40,9 @@ record Git(Path directory, Map<String, String> variables, List<String> settings,
 
     /** A file in the output of {@code ls-files --others -t -z}, which may follow a warning. */
     private static final Pattern UNTRACKED = Pattern.compile("(?:^|[\0\n])[?] ([^\0]+)");
+
+    /** A file in the output of {@code config --show-origin -z}. */
+    private static final Pattern ORIGIN = Pattern.compile("(?:^|[\0\n])file:([^\0]+)");
 
     Git(Path directory, Cleanup cleanup) {
         this(directory, Map.of(), SETTINGS, cleanup);
@@ -102,6 +107,15 @@ record Git(Path directory, Map<String, String> variables, List<String> settings,
     List<String> untracked(String... arguments) throws LaunchException, InterruptedException {
         String text = required(words("ls-files --others -t -z", List.of(arguments)));
         return UNTRACKED.matcher(text).results().map(file -> file.group(1)).toList();
+    }
+
+    /** The files that its settings come from, in the order in which it opens them. No value is printed. */
+    List<Path> configurationFiles() throws LaunchException, InterruptedException {
+        return ORIGIN.matcher(required("config", "--list", "--name-only", "--show-origin", "-z"))
+                .results()
+                .map(origin -> directory.resolve(origin.group(1)))
+                .distinct()
+                .toList();
     }
 
     /** The words of a command, followed by arguments that may contain spaces. */

@@ -22,13 +22,10 @@ import java.util.stream.Stream;
  * @param folder holds its {@code .git}
  */
 record PrivateClone(SourceRepository source, Path folder) {
-    private static final int SHA_1_DIGITS = 40;
-
     /** The user's settings are included rather than copied, because they may hold credentials. */
     private static final String CONFIGURATION = """
             [include]
-            path = %s
-            path = %s
+            %s
             [gc]
             auto = 0
             [maintenance]
@@ -68,7 +65,7 @@ record PrivateClone(SourceRepository source, Path folder) {
             Files.createDirectories(directory().resolve(name));
         }
         write("HEAD", Stream.of(head));
-        write("config", configuration(head).lines());
+        configure(head);
         writeRefs(source.refs());
         write(
                 "objects/info/alternates",
@@ -86,13 +83,42 @@ record PrivateClone(SourceRepository source, Path folder) {
         }
     }
 
-    private String configuration(String head) {
+    /**
+     * Also includes the files that {@code includeIf} ties to the user's folder or branch, such as the credentials that
+     * a partial clone needs. None may be included twice, because servers reject a repeated authorisation header.
+     */
+    private void configure(String head) throws IOException, LaunchException, InterruptedException {
+        Path local = source.common().resolve("config");
+        List<Path> includes = new ArrayList<>(List.of(local, source.directory().resolve("config.worktree")));
+        write("config", configuration(head, includes).lines());
+        if (source.settings("^includeif[.].*").isEmpty()) {
+            return;
+        }
+        List<Path> wanted = source.configurationFiles();
+        for (Path file : wanted) {
+            if (!isConfiguredBy(file)) {
+                boolean global = wanted.indexOf(file) < wanted.indexOf(local);
+                includes.add(global ? includes.indexOf(local) : includes.size() - 1, file);
+                write("config", configuration(head, includes).lines());
+            }
+        }
+    }
+
+    private boolean isConfiguredBy(Path file) throws IOException, LaunchException, InterruptedException {
+        for (Path read : git().configurationFiles()) {
+            if (Files.isSameFile(read, file)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private String configuration(String head, List<Path> includes) {
         return CONFIGURATION.formatted(
-                quoted(source.common().resolve("config")),
-                quoted(source.directory().resolve("config.worktree")),
+                includes.stream().map(file -> "path = " + quoted(file)).collect(Collectors.joining("\n")),
                 quoted(folder),
                 quoted(directory().resolve("hooks")),
-                head.length() == SHA_1_DIGITS ? "0" : "1\n[extensions]\nobjectformat = sha256");
+                head.length() == Git.SHA_1_DIGITS ? "0" : "1\n[extensions]\nobjectformat = sha256");
     }
 
     private static String quoted(Path path) {
@@ -141,7 +167,14 @@ record PrivateClone(SourceRepository source, Path folder) {
      */
     boolean checkOut() throws LaunchException, InterruptedException {
         Git git = converting(folder).with("GIT_LFS_SKIP_SMUDGE", "1");
-        git.required("read-tree", "--reset", "-u", "HEAD");
+        try {
+            git.required("read-tree", "--reset", "-u", "HEAD");
+        } catch (LaunchException e) {
+            throw source.settings("^remote[.].*[.]promisor$").isEmpty()
+                    ? e
+                    : new LaunchException(e.getMessage() + ". A partial clone must fetch the base's files, so keep"
+                            + " its credentials (persist-credentials on GitHub), or clone without a filter");
+        }
         if (git.required("ls-files", ":(attr:filter=lfs)").isEmpty()) {
             return true;
         }

@@ -73,6 +73,11 @@ record SourceRepository(Path directory, Path common, Cleanup cleanup) {
         return settings;
     }
 
+    /** See {@link Git#configurationFiles}. */
+    List<Path> configurationFiles() throws LaunchException, InterruptedException {
+        return reader(directory, cleanup).configurationFiles();
+    }
+
     /** The ref that a symbolic ref points to; empty for any other, such as a detached {@code HEAD}. */
     Optional<String> target(String ref) throws LaunchException, InterruptedException {
         String text =

@@ -146,6 +146,26 @@ final class WorkingCopyTest {
         assertThat(usersFiles()).isEqualTo(before);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gitdir:$(pwd -P)/.git", "onbranch:**", "gitdir:**"})
+    void fetchesWithConditionalCredentialsAndNeitherCopiesNorRepeatsThem(String condition) throws Exception {
+        sh("app", "for text in old new; do echo $text > b; git add b; git commit -qm b; done");
+        sh(".", """
+                git -C app config uploadpack.allowFilter true && git clone -q --filter=blob:none "file://$PWD/app" user
+                git -C user remote set-url origin "file://$PWD/locked"
+                git config -f access "url.file://$PWD/app.insteadOf" "file://$PWD/locked"
+                git config -f access include.path token && git config -f token http.extraHeader hunter2
+                """);
+        assertThatThrownBy(() -> checkOut(copy("user"), "HEAD~")).hasMessageContaining("keep its credentials");
+        sh("user", "git config \"includeIf." + condition + ".path\" ../../access");
+
+        Path base = checkOut(copy("user"), "HEAD~");
+
+        assertThat(base.resolve("b")).hasContent("old");
+        assertThat(sh(base.toString(), "git config --get-all http.extraHeader")).containsOnlyOnce("hunter2");
+        assertThat(sh(".", "grep -rl hunter2 .").lines()).containsExactly("./token");
+    }
+
     @Test
     void runsAFilterThatKeepsItsKeyInTheRepository() throws Exception {
         sh("lib", """
