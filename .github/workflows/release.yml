@@ -35,6 +35,8 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes \
+          options=(--verify-tag --generate-notes)
+          [[ $GITHUB_REF_NAME != *-* ]] || options+=(--prerelease)
+          gh release create "$GITHUB_REF_NAME" "${options[@]}" \
             distribution/target/postage-*.tar.gz distribution/target/postage-*.zip distribution/target/postage.jar \
             target/postage-*-maven-central.zip

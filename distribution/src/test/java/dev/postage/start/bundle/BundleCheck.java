@@ -24,12 +24,18 @@ public final class BundleCheck {
     private static final List<String> DEMANDED = List.of("name", "description", "url", "licenses", "developers", "scm");
     private static final Map<String, String> SUMS = Map.of(".md5", "MD5", ".sha1", "SHA-1");
 
+    // Maven Central's free quota for a month; docs/design/releasing.md gives the source
+    private static final int QUOTA_MB = 80;
+    private static final int QUOTA_FILES = 1000;
+    private static final int BYTES_PER_MB = 1_000_000;
+
     private final Map<String, byte[]> files = new TreeMap<>();
     private final List<String> faults = new ArrayList<>();
 
     private BundleCheck(Path bundle) throws IOException {
         try (ZipFile zip = new ZipFile(bundle.toFile())) {
-            for (ZipEntry entry : zip.stream().toList()) {
+            for (ZipEntry entry :
+                    zip.stream().filter(file -> !file.isDirectory()).toList()) {
                 try (InputStream in = zip.getInputStream(entry)) {
                     files.put(entry.getName(), in.readAllBytes());
                 }
@@ -45,6 +51,7 @@ public final class BundleCheck {
             System.exit(1);
         }
         System.out.println("bundle: " + arguments[0] + " holds all that Maven Central demands");
+        System.out.println("bundle: " + new BundleCheck(Path.of(arguments[0])).quotaUsage());
     }
 
     /** What is missing or wrong, a sentence each. */
@@ -65,7 +72,22 @@ public final class BundleCheck {
                 check.signatureAndSums(file);
             }
         }
+        if (check.sizeMb() > QUOTA_MB || check.files.size() > QUOTA_FILES) {
+            check.faults.add(check.quotaUsage() + ". Publish less, or ask Sonatype for a higher quota");
+        }
         return check.faults;
+    }
+
+    private String quotaUsage() {
+        return "the release has " + sizeMb() + " MB in " + files.size() + " files, and Maven Central allows " + QUOTA_MB
+                + " MB and " + QUOTA_FILES + " files a month";
+    }
+
+    /** Unpacked, and rounded up. */
+    private long sizeMb() {
+        long bytes =
+                files.values().stream().mapToLong(content -> content.length).sum();
+        return (bytes + BYTES_PER_MB - 1) / BYTES_PER_MB;
     }
 
     private void pom(String file) throws IOException, ParserConfigurationException, SAXException {

@@ -45,6 +45,26 @@ class BundleCheckTest {
     }
 
     @Test
+    void refusesMoreBytesThanTheMonthlyQuota() throws Exception {
+        String megabyte = "x".repeat(1_000_000);
+        for (int i = 0; i < 80; i++) {
+            files.put("part" + i, megabyte);
+        }
+        assertThat(BundleCheck.faults(bundle())).singleElement().asString().contains("has 81 MB", "allows 80 MB");
+    }
+
+    @Test
+    void refusesMoreFilesThanTheMonthlyQuota() throws Exception {
+        while (files.size() < 1000) {
+            files.put("part" + files.size(), "");
+        }
+        files.put("folder/", "");
+        assertThat(BundleCheck.faults(bundle())).isEmpty();
+        files.put("folder/file", "");
+        assertThat(BundleCheck.faults(bundle())).singleElement().asString().contains("1001 files");
+    }
+
+    @Test
     void refusesAPomWithoutAnAddress() throws Exception {
         files.put("b.pom", POM.replace("<url>c</url>", "<url/>").replace("<scm>f</scm>", ""));
         assertThat(BundleCheck.faults(bundle())).contains("b.pom has no <url>", "b.pom has no <scm>");
