@@ -80,6 +80,8 @@ runs:
         export -n CHECKOUT RUN CACHE NAME
         results=$RUNNER_TEMP/$NAME
         mkdir -p "$results"
+        # an earlier step with this name may have passed
+        rm -f "$results/comment.md"
         words=()
         while IFS= read -r word; do [ -z "${word// /}" ] || words+=("$word"); done <<<"$RUN"
         code=0
@@ -104,6 +106,7 @@ runs:
     - name: Name the job
       id: job
       continue-on-error: true
+      if: always()
       shell: bash
       env:
         JOB: ${{ github.job }}
@@ -131,18 +134,23 @@ runs:
         path: ${{ steps.measure.outputs.results }}
     - name: Comment
       continue-on-error: true
-      if: inputs.comment == 'true' && github.event_name == 'pull_request'
+      # also after a failed build or a timeout, or the comment of an earlier commit would stay
+      if: always() && inputs.comment == 'true' && github.event_name == 'pull_request'
       shell: bash
       env:
         GH_TOKEN: ${{ github.token }}
         REPOSITORY: ${{ github.repository }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
         RESULTS: ${{ steps.measure.outputs.results }}
+        CODE: ${{ steps.measure.outputs.exit-code }}
+        LOG: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}
         NAME: ${{ inputs.name }}
         JOB: ${{ steps.job.outputs.id }}
         MATRIX: ${{ steps.job.outputs.matrix }}
       run: |
-        [ -f "$RESULTS/comment.md" ] || exit 0
+        report=${RESULTS:+$RESULTS/comment.md}
+        body=${RESULTS:-$RUNNER_TEMP}/body.md
+        [ -f "$report" ] || [ "${CODE:-}" != 0 ] || exit 0
         export MARKER="<!-- $NAME -->"
         header=("$MARKER")
         # in a shared comment, a job that passes would overwrite one that failed
@@ -150,14 +158,19 @@ runs:
           MARKER="<!-- $NAME-$JOB -->"
           header=("$MARKER" "Measured with \`$MATRIX\`" "")
         fi
-        { printf '%s\n' "${header[@]}"; cat "$RESULTS/comment.md"; } >"$RESULTS/body.md"
+        # the error itself stays in the log, where GitHub masks secrets
+        if [ ! -f "$report" ] || [[ ${CODE:-0} != [0345] ]]; then
+          header+=("**Postage could not finish checking this commit${CODE:+ (exit code $CODE)}.**")
+          header+=("See [the job's log](${LOG:-}) for the error." "")
+        fi
+        { printf '%s\n' "${header[@]}"; [ ! -f "$report" ] || cat "$report"; } >"$body"
         comments=repos/$REPOSITORY/issues/$PULL_REQUEST/comments
         # anyone can write the marker, so the author has to be the account of the job's token
         own='.[] | select(.user.login == "github-actions[bot]" and (.body // "" | startswith(env.MARKER))) | .id'
         earlier=$(gh api --paginate "$comments" --jq "$own" | head -n 1) || true
         target=${earlier:+repos/$REPOSITORY/issues/comments/$earlier}
         # the token of a pull request from a fork may only read
-        gh api --method "$([ -n "$earlier" ] && echo PATCH || echo POST)" "${target:-$comments}" -F "body=@$RESULTS/body.md" --silent ||
+        gh api --method "$([ -n "$earlier" ] && echo PATCH || echo POST)" "${target:-$comments}" -F "body=@$body" --silent ||
           echo "::warning::Could not comment on the pull request. The result is in the job summary."
     - name: Verdict
       shell: bash

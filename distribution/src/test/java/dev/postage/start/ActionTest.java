@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the shell steps of {@code action.yml} against scripts that stand in for {@code gh} and {@code postage}. */
 final class ActionTest {
@@ -50,6 +52,34 @@ final class ActionTest {
         assertThat(commentCalls(name, List.of(comment(1, "ann", marked), comment(2, BOT, marked))))
                 .containsExactly("PATCH repos/shop/till/issues/comments/2");
         assertThat(folder.resolve("body.md")).hasContent("<!-- " + name + " -->\nthe result");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, empty", "137, empty", "1, .", "'', ''"})
+    void replacesAnEarlierPassWithAnError(String exitCode, String results) throws Exception {
+        Files.createDirectory(folder.resolve("empty"));
+        Map<String, String> job = Map.of("CODE", exitCode, "RESULTS", results, "RUNNER_TEMP", ".", "LOG", "runs/9");
+
+        assertThat(commentCalls("postage", List.of(comment(1, BOT, "<!-- postage -->\npassed")), job))
+                .containsExactly("PATCH repos/shop/till/issues/comments/1");
+        assertThat(folder.resolve(results).resolve("body.md"))
+                .content()
+                .startsWith("<!-- postage -->\n**Postage could not finish")
+                .contains("(runs/9)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"v1.2.3, false", "v1.2.3-rc1, true"})
+    void publishesATagWithASuffixAsAPreRelease(String tag, boolean preRelease) throws Exception {
+        script("gh", "#!/bin/sh\nprintf '%s\\n' \"$@\" >calls");
+        JsonNode steps = new YAMLMapper()
+                .readTree(Path.of("../.github/workflows/release.yml").toFile())
+                .at("/jobs/release/steps");
+
+        run(steps.get(steps.size() - 1).get("run").asText(), Map.of("GITHUB_REF_NAME", tag));
+
+        assertThat(Files.readAllLines(folder.resolve("calls")).contains("--prerelease"))
+                .isEqualTo(preRelease);
     }
 
     @Test
@@ -211,8 +241,9 @@ final class ActionTest {
         script("gh", GH);
         new JsonMapper().writeValue(folder.resolve("comments.json").toFile(), comments);
         Files.writeString(folder.resolve("comment.md"), "the result\n");
-        Map<String, String> environment = new HashMap<>(job);
-        environment.putAll(Map.of("REPOSITORY", "shop/till", "PULL_REQUEST", "7", "RESULTS", ".", "NAME", name));
+        Map<String, String> environment =
+                new HashMap<>(Map.of("REPOSITORY", "shop/till", "PULL_REQUEST", "7", "RESULTS", ".", "NAME", name));
+        environment.putAll(job);
         runStep("Comment", environment);
         return Files.readAllLines(folder.resolve("calls"));
     }
