@@ -221,6 +221,7 @@ final class UpgradeCommand extends LaunchingCommand {
         }
         program.requireNone();
         return run.compareWithCommit(
-                BaseChoice.exactly(commit), options.forCommits(CommitOptions.Subject.SCENARIOS_OR_TESTS, arguments));
+                BaseChoice.exactly(commit, console.environment()),
+                options.forCommits(CommitOptions.Subject.SCENARIOS_OR_TESTS, arguments));
     }
 }

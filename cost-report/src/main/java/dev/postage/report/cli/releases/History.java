@@ -3,26 +3,10 @@ package dev.postage.report.cli.releases;
 import dev.postage.report.launch.LaunchException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds where a commit or snapshot has left another branch, without using the network. */
 public final class History {
-    /** How build servers name the target of a pull request. The last is set in every GitLab job. */
-    private static final List<String> TARGET_VARIABLES = List.of(
-            "GITHUB_BASE_REF",
-            "CI_MERGE_REQUEST_TARGET_BRANCH_NAME",
-            "CHANGE_TARGET",
-            "BITBUCKET_PR_DESTINATION_BRANCH",
-            "SYSTEM_PULLREQUEST_TARGETBRANCH",
-            "BUILDKITE_PULL_REQUEST_BASE_BRANCH",
-            "CI_DEFAULT_BRANCH");
-
-    /** GitLab does not fetch the target branch, but names its commits. */
-    private static final List<String> COMMIT_VARIABLES =
-            List.of("CI_MERGE_REQUEST_TARGET_BRANCH_SHA", "CI_MERGE_REQUEST_DIFF_BASE_SHA");
-
     private final SourceRepository repository;
     private final Git git;
     private final String head;
@@ -51,21 +35,100 @@ public final class History {
         return newest(revision, copies);
     }
 
-    /** The same with the target of the pull request that is being built, or else with the default branch. */
-    public MergeBase defaultMergeBase(Map<String, String> environment) throws LaunchException, InterruptedException {
-        Optional<String> target = values(TARGET_VARIABLES, environment).findFirst();
-        String branch = target.isPresent() ? target.get().replaceFirst("^refs/heads/", "") : defaultBranch();
+    /**
+     * The merge base with the target of a pull request.
+     *
+     * @throws LaunchException if the clone lacks it, or the pull request's commits are not checked out
+     */
+    public MergeBase mergeBase(PullRequest request) throws LaunchException, InterruptedException {
+        List<String> named = mergedTarget(request).map(List::of).orElse(request.baseHashes());
+        MergeBase base = named.isEmpty() ? newest(request.target(), copiesOfTarget(request)) : named(request, named);
+        Optional<String> last = request.headHash();
+        if (last.isPresent()
+                && findMergeBase(last.get())
+                        .filter(hash -> hash.startsWith(last.get()))
+                        .isEmpty()) {
+            throw new LaunchException("the checkout lacks the pull request's last commit, " + last.get()
+                    + ". Check out the pull request rather than its target. If the job rewrites its commits, name"
+                    + " the base, as in 'postage compare origin/" + request.target() + "'");
+        }
+        if (!hasCommitsBeyond(base.hash())) {
+            throw new LaunchException("there is no change to check in this pull request, because " + base.branch()
+                    + " already has the commit being built. Check out the pull request rather than its target. In a"
+                    + " fork, also fetch the target's repository as the remote 'upstream'");
+        }
+        return base;
+    }
+
+    /** The target's side of the merge that the server has checked out. It can be newer than the base in the event. */
+    private Optional<String> mergedTarget(PullRequest request) throws LaunchException, InterruptedException {
+        Optional<String> second = repository.commit("HEAD^2");
+        if (request.headHash().isEmpty() || second.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> first = repository.commit("HEAD^1");
+        Optional<String> last = repository.commit(request.headHash().get());
+        return last.equals(second) ? first : second.filter(any -> last.equals(first));
+    }
+
+    /** No branch can stand in for these commits, because it may belong to a fork. */
+    private MergeBase named(PullRequest request, List<String> hashes) throws LaunchException, InterruptedException {
+        for (String hash : hashes) {
+            if (repository.commit(hash).isPresent()) {
+                MergeBase base = newest(request.target(), hashes);
+                return new MergeBase(request.target(), base.hash(), base.isTip());
+            }
+        }
+        String hash = hashes.get(0);
+        // Git cannot fetch an abbreviated hash
+        throw new LaunchException("this clone lacks " + hash + ", which the build server names as the base. Fetch it"
+                + " with: " + repository.fetchCommand() + (hash.length() < Git.SHA_1_DIGITS ? "" : " " + hash));
+    }
+
+    /** A local branch or a fork's branch may have the target's name, and yet hold the change. */
+    private List<String> copiesOfTarget(PullRequest request) throws LaunchException, InterruptedException {
+        List<String> remote = remoteCopies(request.target());
+        List<String> unmerged = new ArrayList<>();
+        for (String copy : remote) {
+            if (request.originMayBeFork() && copy.startsWith("upstream/")) {
+                return List.of(copy);
+            }
+            if (hasCommitsBeyond("refs/remotes/" + copy)) {
+                unmerged.add(copy);
+            }
+        }
+        if (remote.isEmpty()) {
+            return List.of(request.target());
+        }
+        return unmerged.isEmpty() ? remote : unmerged;
+    }
+
+    /** Whether there are commits here that a revision lacks. Uncommitted files, such as a job's downloads, are none. */
+    public boolean hasCommitsBeyond(String revision) throws LaunchException, InterruptedException {
+        int snapshots = repository.commit("HEAD").equals(Optional.of(head)) ? 0 : 1;
+        return count(revision + ".." + head) > snapshots;
+    }
+
+    /** The hash of the merge base with a commit; empty if the clone lacks either. */
+    public Optional<String> findMergeBase(String commit) throws LaunchException, InterruptedException {
+        Optional<String> tip = repository.commit(commit);
+        return tip.isEmpty() ? tip : shared(tip.get());
+    }
+
+    /**
+     * The merge base with the default branch.
+     *
+     * @param name that of the branch, if a build server gives it
+     * @throws LaunchException if there is none, or the clone is too shallow to tell
+     */
+    public MergeBase defaultMergeBase(Optional<String> name) throws LaunchException, InterruptedException {
+        String branch = name.isPresent() ? name.get() : defaultBranch();
         List<String> copies = new ArrayList<>(remoteCopies(branch));
-        values(COMMIT_VARIABLES, environment).forEach(copies::add);
         // on the branch itself, the commits that were not pushed are part of the change
         if (copies.isEmpty() || !repository.target("HEAD").equals(Optional.of("refs/heads/" + branch))) {
             copies.add(branch);
         }
         return newest(branch, copies);
-    }
-
-    private static Stream<String> values(List<String> names, Map<String, String> environment) {
-        return names.stream().map(name -> environment.getOrDefault(name, "")).filter(value -> !value.isEmpty());
     }
 
     private String defaultBranch() throws LaunchException, InterruptedException {

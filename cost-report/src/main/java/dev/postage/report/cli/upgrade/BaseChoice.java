@@ -1,6 +1,6 @@
 package dev.postage.report.cli.upgrade;
 
-import dev.postage.report.cli.releases.History;
+import dev.postage.report.cli.releases.BuildEvent;
 import dev.postage.report.cli.releases.WorkingCopy;
 import dev.postage.report.cli.session.Invocation;
 import dev.postage.report.document.text.PlainText;
@@ -23,14 +23,15 @@ public interface BaseChoice {
     /**
      * Chooses it for a snapshot of the repository.
      *
-     * @throws LaunchException if there is no such commit
+     * @throws LaunchException if there is no such commit, or a pull request would be compared with itself
      */
     Base choose(WorkingCopy repository, String snapshot) throws LaunchException, InterruptedException;
 
     /** The named commit, even if it has changes that the working tree lacks. */
-    static BaseChoice exactly(String revision) {
+    static BaseChoice exactly(String revision, Map<String, String> environment) {
         return (repository, snapshot) -> {
             String hash = repository.commit(revision);
+            MergeBaseChoice.requireChange(new BuildEvent(environment), hash, snapshot);
             int behind = repository.history(snapshot).commitsBehind(hash);
             String note = "This branch is " + PlainText.counted(behind, "commit") + " behind " + revision
                     + ", so it may be blamed for code that it never touched. To compare with the merge base, run: "
@@ -39,20 +40,8 @@ public interface BaseChoice {
         };
     }
 
-    /** The merge base with the named branch, or else with the default one. */
+    /** The merge base with the named branch, or else with what the build server names, or with the default branch. */
     static BaseChoice mergeBase(Optional<String> branch, Map<String, String> environment) {
-        return (repository, snapshot) -> {
-            History history = repository.history(snapshot);
-            History.MergeBase base =
-                    branch.isPresent() ? history.mergeBase(branch.get()) : history.defaultMergeBase(environment);
-            String shortHash = base.hash().substring(0, 8);
-            String note = "There is no change to check, because " + base.branch()
-                    + " already has everything in the working tree. To check the last commit, run: postage compare HEAD~";
-            return new Base(
-                    base.isTip() ? base.branch() : shortHash,
-                    base.hash(),
-                    shortHash + ", its merge base with " + base.branch(),
-                    base.hash().equals(snapshot) ? List.of(note) : List.of());
-        };
+        return new MergeBaseChoice(branch, new BuildEvent(environment));
     }
 }

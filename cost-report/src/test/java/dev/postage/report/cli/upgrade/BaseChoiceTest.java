@@ -107,10 +107,10 @@ final class BaseChoiceTest {
 
     @Test
     void keepsAnExactBaseButSaysThatTheBranchIsBehindIt() throws Exception {
-        BaseChoice.Base base = choose(BaseChoice.exactly("main"));
+        BaseChoice.Base base = choose(BaseChoice.exactly("main", environment));
         assertThat(subject(base)).isEqualTo("C");
         assertThat(base.notes()).singleElement().asString().contains("1 commit behind main", "postage compare main");
-        assertThat(choose(BaseChoice.exactly("main~")).notes()).isEmpty();
+        assertThat(choose(BaseChoice.exactly("main~", environment)).notes()).isEmpty();
     }
 
     private BaseChoice.Base byDefault() throws Exception {
