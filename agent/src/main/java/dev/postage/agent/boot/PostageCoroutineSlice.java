@@ -21,7 +21,17 @@ final class PostageCoroutineSlice {
     /** If this is the first slice of its call, the continuation that is waiting for the result; otherwise null. */
     Object completion;
 
-    PostageCoroutineSlice(PostageThread state, PostageSuspendCall call) {
+    /** Allocates an instance as the agent's overhead, so that its bytes are not taken for the JVM's. */
+    static PostageCoroutineSlice create(PostageThread state, PostageSuspendCall call) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            return new PostageCoroutineSlice(state, call);
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    private PostageCoroutineSlice(PostageThread state, PostageSuspendCall call) {
         this.around = state.coroutineSlice;
         this.call = call;
         this.borrowedDepth = around == null ? 0 : around.borrowedDepth;

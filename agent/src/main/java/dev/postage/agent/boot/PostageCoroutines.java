@@ -38,7 +38,7 @@ public final class PostageCoroutines {
         }
         PostageContinuation entry = deliver(continuation, result);
         PostageThread state = PostageThreads.current().primary();
-        PostageCoroutineSlice slice = new PostageCoroutineSlice(state, entry == null ? null : pending(entry.call));
+        PostageCoroutineSlice slice = PostageCoroutineSlice.create(state, entry == null ? null : pending(entry.call));
         reenter(state, slice.call);
         if (slice.call != null && slice.call.classNumber == PostageSuspendCall.LAMBDA_TEST && slice.call.body == null) {
             slice.call.body = userClassName(continuation);
@@ -89,12 +89,12 @@ public final class PostageCoroutines {
         PostageThread state = PostageThreads.current().primary();
         PostageSuspendCall around = pending(currentCall(state));
         if (completion == null || isCallOf(around, classNumber, method)) {
-            state.coroutineSlice = new PostageCoroutineSlice(state, around);
+            state.coroutineSlice = PostageCoroutineSlice.create(state, around);
             return;
         }
         begin(
                 state,
-                new PostageSuspendCall(around, classNumber, method, delivery && state.deliveryDepth == 0, self),
+                PostageSuspendCall.create(around, classNumber, method, delivery && state.deliveryDepth == 0, self),
                 completion);
     }
 
@@ -110,7 +110,7 @@ public final class PostageCoroutines {
         Object testCase = state.lambdaTestCase;
         state.lambdaTestCase = null;
         // nothing is around it: a nested test is no part of its container
-        begin(state, new PostageSuspendCall(null, PostageSuspendCall.LAMBDA_TEST, 0, false, testCase), completion);
+        begin(state, PostageSuspendCall.create(null, PostageSuspendCall.LAMBDA_TEST, 0, false, testCase), completion);
     }
 
     /** An exception leaves the method that calls test bodies, though not necessarily from that call. */
@@ -130,7 +130,7 @@ public final class PostageCoroutines {
     }
 
     private static void begin(PostageThread state, PostageSuspendCall call, Object completion) {
-        state.coroutineSlice = new PostageCoroutineSlice(state, call);
+        state.coroutineSlice = PostageCoroutineSlice.create(state, call);
         state.coroutineSlice.completion = completion;
         // before the function runs, because another thread may complete it before this one has returned
         call.tailCaller = await(completion, call);

@@ -37,7 +37,18 @@ public final class PostageSuspendCall {
     /** Where the agent adds up the cost of this call; null if it does not. */
     public Object cost;
 
-    PostageSuspendCall(PostageSuspendCall around, int classNumber, int method, boolean delivery, Object self) {
+    /** Allocates an instance as the agent's overhead, so that its bytes are not taken for the JVM's. */
+    static PostageSuspendCall create(
+            PostageSuspendCall around, int classNumber, int method, boolean delivery, Object self) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            return new PostageSuspendCall(around, classNumber, method, delivery, self);
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    private PostageSuspendCall(PostageSuspendCall around, int classNumber, int method, boolean delivery, Object self) {
         this.around = around;
         this.classNumber = classNumber;
         this.method = method;

@@ -90,17 +90,42 @@ class CoroutinesIT {
                 .containsExactly(0L, 0L, 1L);
     }
 
+    @Test
+    void followingCoroutinesAddsNothingToTheBytesThatTheJvmAllocates() throws IOException {
+        String program = "dev.postage.agent.traces.YieldingProgram";
+        List<String> options = List.of("pin=on", "delivery=" + program + "#handle", "expect=100");
+        ChildRun run = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, program, List.of());
+        RawCounts counts = counts(run.quick());
+
+        // the compilers may intern a few strings, but an object for each message would take at least 16 bytes
+        assertThat(vmBytesAfter(100, counts) - vmBytesAfter(10, counts)).isBetween(0L, 90 * 15L);
+    }
+
+    private static long vmBytesAfter(long delivery, RawCounts counts) {
+        return counts.snapshots().stream()
+                .filter(snapshot -> snapshot.mark().delivery() == delivery)
+                .flatMap(snapshot -> snapshot.threads().stream())
+                .filter(thread -> thread.name().equals("main") && thread.vmBytes() != ThreadCounts.VM_BYTES_UNKNOWN)
+                .findFirst()
+                .orElseThrow()
+                .vmBytes();
+    }
+
     /** Runs the program with its three suspend functions as the values of each of these options. */
     private RawCounts counts(List<String> keys, String option) throws IOException {
         List<String> options = new ArrayList<>(List.of("pin=on", option));
         for (String key : keys) {
             List.of("handle", "tailCall", "fails").forEach(method -> options.add(key + "=" + PROGRAM + "#" + method));
         }
-        Path out = folder.resolve("run.counts");
         ChildRun run = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of())
                 .keeping(cache.resolve(String.join("-", keys)));
         // all runs load the same JDK classes, so one verifies them
-        List<String> command = (option.equals("follow=on") ? run.withJdkCache() : run.quick()).command(out);
+        return counts(option.equals("follow=on") ? run.withJdkCache() : run.quick());
+    }
+
+    private RawCounts counts(ChildRun run) throws IOException {
+        Path out = folder.resolve("run.counts");
+        List<String> command = run.command(out);
         command.set(command.indexOf("-cp") + 1, System.getProperty("java.class.path"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
