@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -25,12 +27,19 @@ public final class CallGrowth {
     /** The path below a line is followed for as long as it has one part in this many of the growth. */
     private static final int PATH_DIVISOR = 5;
 
+    /** What each method of the earlier version did, on any path. */
+    private final Set<Step> earlierSteps = new HashSet<>();
+
     private final Surplus added;
     private final Partings partings;
     private final SortedMap<Integer, Counts> growth;
 
+    /** @param action in the words of a description */
+    private record Step(String method, String action) {}
+
     /** Compares two versions that handled as many messages. */
     public CallGrowth(CallSites before, CallSites now) {
+        before.sites().stream().filter(site -> site.runs > 0).forEach(site -> remember(site, before));
         Surplus removed = new Surplus(before);
         added = new Surplus(now);
         SiteMatcher.cancel(removed, added);
@@ -42,6 +51,14 @@ public final class CallGrowth {
                 cost,
                 saved.getOrDefault(site(site).code.method(), Counts.ZERO),
                 spent.get(site(site).code.method())));
+    }
+
+    private void remember(Site site, CallSites tree) {
+        earlierSteps.add(new Step(site.code.method(), Actions.describe(site.action)));
+        if (site.direct) {
+            String caller = tree.sites().get(site.caller).code.method();
+            earlierSteps.add(new Step(caller, "calls " + site.code.place().methodName()));
+        }
     }
 
     private static Map<String, Counts> byMethod(CallSites tree, Map<Integer, Counts> costs) {
@@ -80,9 +97,10 @@ public final class CallGrowth {
                         .endsWith("." + site(first).code.place().method()))
                 .map(first -> "calls " + name(first))
                 .orElse(Actions.describe(site(site).action));
-        if (partings.earlierRuns(site) <= 0
+        boolean reachesNewCode = partings.earlierRuns(site) <= 0
                 || callee.filter(first -> partings.isAlike(site) && !partings.isInSharedMethod(first))
-                        .isPresent()) {
+                        .isPresent();
+        if (reachesNewCode && !earlierSteps.contains(new Step(site(site).code.method(), action))) {
             return action.isEmpty() ? "" : "now " + action;
         }
         return site(site).countsCalls() && !partings.isAlike(site)

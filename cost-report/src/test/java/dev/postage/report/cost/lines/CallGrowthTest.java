@@ -63,6 +63,13 @@ final class CallGrowthTest {
     }
 
     @Test
+    void aCallThatBothVersionsMakeIsNotNewEvenIfItsCalleeWasRewritten() {
+        Version now = new Version().path(RUN + " > Cache.get > Disk.read", 900);
+
+        assertThat(first(usual(), now)).startsWith("Template.render spends more in Cache.get");
+    }
+
+    @Test
     void looksThroughRenamedClassesAndMethods() {
         for (String renamed : List.of("Engine.render", "Template.print", "Engine.print")) {
             Version now = new Version()
