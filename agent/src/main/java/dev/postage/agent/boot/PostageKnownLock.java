@@ -9,13 +9,30 @@ final class PostageKnownLock extends WeakReference<Object> {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final long REFERENT = UNSAFE.objectFieldOffset(Reference.class, "referent");
 
-    /** Named, because the agent must not load them. Read locks are missing, since readers don't wait for each other. */
+    /** Named, because the agent must not load them. */
     private static final String[] EXCLUSIVE_LOCKS = {
         "java.util.concurrent.locks.ReentrantLock",
         "java.util.concurrent.locks.ReentrantReadWriteLock$WriteLock",
         "java.util.concurrent.locks.StampedLock",
         "java.util.concurrent.locks.StampedLock$WriteLockView"
     };
+
+    private static final String[] READ_LOCKS = {
+        "java.util.concurrent.locks.ReentrantReadWriteLock$ReadLock",
+        "java.util.concurrent.locks.StampedLock$ReadLockView"
+    };
+
+    /** The ways to take a lock: with {@code synchronized}, by asking for a read stamp, or with any other call. */
+    static final int MONITOR = 0;
+
+    static final int READ_STAMP = 1;
+    static final int CALL = 2;
+
+    /** Whether it stands for the read mode of a {@code StampedLock}, whose write mode has an entry of its own. */
+    final boolean readStamp;
+
+    /** Whether it is a read lock. Readers don't wait for each other, but they all update its state. */
+    final boolean read;
 
     /** Whether it keeps other threads out; false for a read lock, or any other object with a method named {@code lock}. */
     final boolean exclusive;
@@ -33,20 +50,23 @@ final class PostageKnownLock extends WeakReference<Object> {
     boolean replaced;
 
     /** The caller must be muted. */
-    PostageKnownLock(Object lock, boolean monitor, long message) {
+    PostageKnownLock(Object lock, int mode, long message) {
         super(lock);
-        this.exclusive = monitor || isExclusiveLock(lock.getClass());
+        boolean writable = mode == MONITOR || isOneOf(EXCLUSIVE_LOCKS, lock.getClass());
+        this.readStamp = mode == READ_STAMP;
+        this.exclusive = writable && !readStamp;
+        this.read = writable ? readStamp : isOneOf(READ_LOCKS, lock.getClass());
         this.addedBy = message;
         this.takenBy = message;
     }
 
-    private static boolean isExclusiveLock(Class<?> type) {
-        for (String name : EXCLUSIVE_LOCKS) {
+    private static boolean isOneOf(String[] names, Class<?> type) {
+        for (String name : names) {
             if (name.equals(type.getName())) {
                 return true;
             }
         }
-        return type != Object.class && type.getSuperclass() != Object.class && isExclusiveLock(type.getSuperclass());
+        return type != Object.class && type.getSuperclass() != Object.class && isOneOf(names, type.getSuperclass());
     }
 
     /** Like {@code refersTo}, but runs no instrumented code. */

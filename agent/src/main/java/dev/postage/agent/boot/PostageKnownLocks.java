@@ -45,20 +45,23 @@ final class PostageKnownLocks {
     /**
      * Notes that a message takes a lock, and returns its entry if it had one; otherwise null.
      *
+     * @param mode how it is taken, such as {@link PostageKnownLock#MONITOR}
      * @param site a hash of the place in the code
      * @param cell an array of one element that only the current thread uses
      */
-    static PostageKnownLock take(Object lock, boolean monitor, PostageMessage message, int site, Object[] cell) {
+    static PostageKnownLock take(Object lock, int mode, PostageMessage message, int site, Object[] cell) {
+        // the read mode of a StampedLock passes for another object, with the next hash and address
+        int offset = mode == PostageKnownLock.READ_STAMP ? 1 : 0;
         PostageKnownLock known = LATEST[site & LATEST.length - 1];
-        if (known != null && !known.replaced && known.is(lock)) {
+        if (known != null && !known.replaced && known.readStamp == (offset != 0) && known.is(lock)) {
             return known;
         }
-        int bucket = PostageTypes.hash(lock) & BUCKETS.length - 1;
+        int bucket = (PostageTypes.hash(lock) + offset) & BUCKETS.length - 1;
         known = find(BUCKETS[bucket], lock);
         if (known != null) {
             LATEST[site & LATEST.length - 1] = known;
-        } else if (wasLockedByAnother(address(lock, cell), message, site & NOTED.length - 1)) {
-            add(bucket, lock, monitor, message);
+        } else if (wasLockedByAnother(address(lock, cell) + offset, message, site & NOTED.length - 1)) {
+            add(bucket, lock, mode, message);
         }
         return known;
     }
@@ -110,11 +113,11 @@ final class PostageKnownLocks {
         return NOTED[site] <= MOST_PER_SITE;
     }
 
-    private static void add(int bucket, Object lock, boolean monitor, PostageMessage message) {
+    private static void add(int bucket, Object lock, int mode, PostageMessage message) {
         Thread self = Thread.currentThread();
         PostageThread state = PostageThreads.mute();
         try {
-            PostageKnownLock added = new PostageKnownLock(lock, monitor, message.number);
+            PostageKnownLock added = new PostageKnownLock(lock, mode, message.number);
             LOCK.acquire();
             if (BUCKETS[bucket] == null) {
                 BUCKETS[bucket] = new PostageKnownLock[MOST_PER_CLASS];

@@ -8,9 +8,13 @@ import jdk.internal.vm.annotation.DontInline;
  *
  * <p>Instrumented methods pass their {@code page} of counters, in which {@code method} is the index of their
  * instructions, {@code slot} that of {@code locks.shared}, and the next one that of {@code locks.instructions}.
+ * {@code readSlot} is that of {@code locks.read}; a call that asks for a read stamp passes it as {@code slot} too.
  * {@code pending} is the unsigned number of instructions that they have run but not yet added there.
  */
 public final class PostageSharedLocks {
+    /** The {@code readSlot} of a monitor. */
+    private static final int NO_SLOT = -1;
+
     /** Whether any delivery or test has begun. */
     private static boolean begun;
 
@@ -67,7 +71,7 @@ public final class PostageSharedLocks {
     public static void entersMonitor(Object monitor, int pending, long[] page, int method, int slot) {
         PostageSharedLocks locks = monitor == null ? null : ofMessage();
         if (locks != null) {
-            locks.takes(monitor, true, pending, page, method, slot);
+            locks.takes(monitor, pending, page, method, slot, NO_SLOT);
         }
     }
 
@@ -76,7 +80,7 @@ public final class PostageSharedLocks {
     public static void entersMonitor(Object monitor, int classNumber, int slot) {
         PostageSharedLocks locks = monitor == null ? null : ofMessage();
         if (locks != null) {
-            locks.takes(monitor, true, classNumber, slot);
+            locks.takes(monitor, classNumber, slot, NO_SLOT);
         }
     }
 
@@ -95,11 +99,11 @@ public final class PostageSharedLocks {
      * @param acquired 0 if it has not
      */
     @DontInline
-    public static void locked(int acquired, Object lock, int pending, long[] page, int method, int slot) {
+    public static void locked(int acquired, Object lock, int pending, long[] page, int method, int slot, int readSlot) {
         try {
             PostageSharedLocks locks = acquired == 0 ? null : ofMessage();
             if (locks != null) {
-                locks.takes(lock, false, pending, page, method, slot);
+                locks.takes(lock, pending, page, method, slot, readSlot);
             }
         } catch (VirtualMachineError fullHeapOrStack) {
             // the caller has not entered its try block yet, so it would never release the lock
@@ -108,11 +112,11 @@ public final class PostageSharedLocks {
 
     /** The same in a JVM with buffers. */
     @DontInline
-    public static void locked(int acquired, Object lock, int classNumber, int slot) {
+    public static void locked(int acquired, Object lock, int classNumber, int slot, int readSlot) {
         try {
             PostageSharedLocks locks = acquired == 0 ? null : ofMessage();
             if (locks != null) {
-                locks.takes(lock, false, classNumber, slot);
+                locks.takes(lock, classNumber, slot, readSlot);
             }
         } catch (VirtualMachineError fullHeapOrStack) {
             // as above
@@ -160,14 +164,19 @@ public final class PostageSharedLocks {
         return state.sharedLocks;
     }
 
-    private void takes(Object lock, boolean monitor, int pending, long[] page, int method, int slot) {
+    private void takes(Object lock, int pending, long[] page, int method, int slot, int readSlot) {
         PostageMessage message = message();
-        PostageKnownLock known = PostageKnownLocks.take(lock, monitor, message, PostageMeter.hash(page, slot), cell);
-        boolean shared = isShared(known, message);
-        if (shared && message.takesFirst(known, state)) {
-            known.takenBy = message.number;
-            page[slot]++;
+        PostageKnownLock known =
+                PostageKnownLocks.take(lock, mode(slot, readSlot), message, PostageMeter.hash(page, slot), cell);
+        boolean monitor = readSlot == NO_SLOT;
+        if (counts(known, monitor, message)) {
+            page[known.read ? readSlot : slot]++;
         }
+        if (slot == readSlot) {
+            // unlockRead is not reported, so a section must not wait for it
+            return;
+        }
+        boolean shared = isShared(known, message) && known.exclusive;
         if (state.criticalSection != null && section.message != message.number) {
             section.end();
         }
@@ -179,18 +188,35 @@ public final class PostageSharedLocks {
         }
     }
 
-    private void takes(Object lock, boolean monitor, int classNumber, int slot) {
+    private void takes(Object lock, int classNumber, int slot, int readSlot) {
         PostageMessage message = message();
         int site = PostageMeter.hash(classNumber, slot);
-        PostageKnownLock known = PostageKnownLocks.take(lock, monitor, message, site, cell);
-        if (isShared(known, message) && message.takesFirst(known, state)) {
-            known.takenBy = message.number;
-            PostageCounters.add(1, classNumber, slot);
+        PostageKnownLock known = PostageKnownLocks.take(lock, mode(slot, readSlot), message, site, cell);
+        if (counts(known, readSlot == NO_SLOT, message)) {
+            PostageCounters.add(1, classNumber, known.read ? readSlot : slot);
         }
     }
 
+    private static int mode(int slot, int readSlot) {
+        if (readSlot == NO_SLOT) {
+            return PostageKnownLock.MONITOR;
+        }
+        return slot == readSlot ? PostageKnownLock.READ_STAMP : PostageKnownLock.CALL;
+    }
+
+    /** Notes that the message takes a lock, and returns whether that is shared and has not been counted for it yet. */
+    private boolean counts(PostageKnownLock known, boolean monitor, PostageMessage message) {
+        boolean first = isShared(known, message)
+                && (known.exclusive || (known.read && !monitor))
+                && message.takesFirst(known, state);
+        if (first) {
+            known.takenBy = message.number;
+        }
+        return first;
+    }
+
     private static boolean isShared(PostageKnownLock known, PostageMessage message) {
-        return known != null && known.exclusive && known.addedBy != message.number;
+        return known != null && known.addedBy != message.number;
     }
 
     private PostageMessage message() {

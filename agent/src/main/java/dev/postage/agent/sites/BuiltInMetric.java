@@ -36,6 +36,7 @@ public enum BuiltInMetric {
     LOCKS_SHARED("locks.shared"),
     LOCKS_INSTRUCTIONS("locks.instructions"),
     BYTES_PROCESSED("bytes.processed"),
+    LOCKS_READ("locks.read"),
 
     // Inputs to the estimate of time, which users do not see as metrics.
     WORK_MONITOR("work.monitor"),
@@ -47,6 +48,7 @@ public enum BuiltInMetric {
     WORK_VM_CALL("work.vm-call"),
     WORK_SYSTEM_CALL("work.system-call"),
     WORK_PARK("work.park"),
+    WORK_VIRTUAL_THREAD("work.virtual-thread-start"),
     WORK_UNPRICED("work.unpriced"),
     WORK_FILL("work.filled-byte"),
     WORK_DIRECT_BUFFER("work.direct-buffer-byte"),

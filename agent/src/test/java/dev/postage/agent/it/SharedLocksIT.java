@@ -118,6 +118,8 @@ class SharedLocksIT {
 
         assertThat(items(totals, SHARED)).isEqualTo(locks);
         assertThat(items(totals, INSTRUCTIONS)).isEqualTo(instructions);
+        assertThat(items(totals, "locks.read"))
+                .isEqualTo(Map.of("SharedLockProgram.READ", messages, "SharedLockProgram.STAMPED", messages));
     }
 
     /** The JDK's own threads clean up after the program's collections. */

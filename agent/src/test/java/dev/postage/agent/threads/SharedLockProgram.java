@@ -88,6 +88,8 @@ public final class SharedLockProgram {
         triedFirst();
         triedAgain();
         readAndWrite();
+        STAMPED.unlockRead(STAMPED.readLock());
+        var unusedStamp = new StampedLock().readLock();
         stamped();
         striped();
         byHelper();

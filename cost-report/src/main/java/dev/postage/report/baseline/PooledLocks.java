@@ -27,7 +27,7 @@ public final class PooledLocks {
 
     /** Whether this is such a metric and entry, so that no fixed number is a safe limit. */
     public static boolean followsTiming(Recorded entry, MetricId metric) {
-        if (metric.type() != MetricType.LOCKS_SHARED) {
+        if (metric.type() != MetricType.LOCKS_SHARED && metric.type() != MetricType.LOCKS_READ) {
             return false;
         }
         return ServiceRow.of(entry.fingerprint()).isPresent()

@@ -48,6 +48,7 @@ public final class SizeLines {
                     LOCKS,
                     LOCKS_SHARED,
                     LOCKS_INSTRUCTIONS,
+                    LOCKS_READ,
                     NATIVE_CALLS,
                     SOCKET_WRITES_DELAYED,
                     EXCEPTION_FRAMES -> false;

@@ -75,6 +75,8 @@ public enum MetricType {
     LOCKS_SHARED("locks.shared", "shared locks", Argument.NONE),
     /** Instructions executed while holding such a lock. */
     LOCKS_INSTRUCTIONS("locks.instructions", "instructions under shared locks", Argument.NONE),
+    /** The different read locks that a message takes and that earlier messages took too, by lock. */
+    LOCKS_READ("locks.read", "shared read locks", Argument.NONE),
     /** Exceptions created. */
     EXCEPTIONS("exceptions", "exceptions", Argument.NONE),
     /** The frames in the stack traces of those exceptions. */
@@ -185,7 +187,11 @@ public enum MetricType {
 
     /** Whether baseline files keep its items, such as the text of each SQL statement. */
     public boolean hasStoredItems() {
-        return this == SQL_STATEMENTS || this == LOCKS_SHARED || this == LOCKS_INSTRUCTIONS || isRetained();
+        return this == SQL_STATEMENTS
+                || this == LOCKS_SHARED
+                || this == LOCKS_READ
+                || this == LOCKS_INSTRUCTIONS
+                || isRetained();
     }
 
     /** How users write it, such as {@code calls(package.Class#method)}. */

@@ -129,6 +129,10 @@ public final class TimeEstimate {
             for (String metric : work.metrics()) {
                 parts = Math.addExact(parts, Math.multiplyExact(value(counts, metric), InstructionWork.WHOLE));
             }
+            if (work == Work.THREAD_START) {
+                // the metric counts both kinds of thread
+                parts -= counts.extra(WORK_KEYS.get(Work.VIRTUAL_THREAD_START));
+            }
             if (parts != 0) {
                 quantities.put(work, parts);
             }

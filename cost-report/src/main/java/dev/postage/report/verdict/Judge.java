@@ -112,8 +112,8 @@ public final class Judge {
         Optional<Recorded> before = known.flatMap(Baseline::entry);
         Cost whole =
                 before.map(recorded -> MatchingWindow.of(measured, recorded)).orElse(measured);
-        DirectBufferTime buffers = DirectBufferTime.of(before, whole);
-        Cost cost = buffers.removedFrom(whole);
+        LegacyPricing pricing = LegacyPricing.of(before, whole);
+        Cost cost = pricing.removedFrom(whole);
         // without an entry nothing can grow, and today's defaults are only listed as unchecked
         List<Limit> defaults =
                 before.map(recorded -> DefaultLimits.applicable(recorded, cost)).orElseGet(Limit::builtIn);
@@ -139,7 +139,7 @@ public final class Judge {
                         .map(limit -> LimitChecker.unchecked(limit, cost, recorded)));
         Judged judged = new Judged(
                 whole,
-                known.map(buffers::addedTo),
+                known.map(pricing::addedTo),
                 build,
                 Stream.concat(checks.stream(), skipped).toList(),
                 limits.replaced(),
@@ -301,7 +301,9 @@ public final class Judge {
         /** Locks, native calls and the like follow the threads' timing too closely, unless the cost is exact. */
         private boolean provesImprovement(MetricId lower) {
             // one global lock in place of several is fewer, but no better
-            if (lower.type().isBackground() || lower.type() == MetricType.LOCKS_SHARED) {
+            if (lower.type().isBackground()
+                    || lower.type() == MetricType.LOCKS_SHARED
+                    || lower.type() == MetricType.LOCKS_READ) {
                 return false;
             }
             return !lower.type().isBuiltIn()

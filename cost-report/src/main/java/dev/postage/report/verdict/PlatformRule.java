@@ -24,6 +24,7 @@ public record PlatformRule(Counts system, boolean edited, List<MetricId> metrics
             MetricType.LOCKS,
             MetricType.LOCKS_SHARED,
             MetricType.LOCKS_INSTRUCTIONS,
+            MetricType.LOCKS_READ,
             MetricType.EXCEPTIONS,
             MetricType.EXCEPTION_FRAMES,
             MetricType.NATIVE_CALLS,

@@ -92,6 +92,14 @@ final class TimeCostsTest {
     }
 
     @Test
+    void pricesAVirtualThreadApartFromAPlatformThread() throws RunException {
+        Cost cost = cost(program().metric("threads.started", 5).metric("work.virtual-thread-start", 4));
+
+        assertThat(TimeEstimate.quantities(cost.figures().steady()))
+                .contains(entry(Work.THREAD_START, 100L), entry(Work.VIRTUAL_THREAD_START, 400L));
+    }
+
+    @Test
     void namesNativeCallsWithoutAPrice() throws RunException {
         Counts steady = cost(program().metric("work.unpriced", 2).item("zip.Native#pack", 2))
                 .figures()

@@ -20,7 +20,7 @@ final class SharedLockGateIT {
             public class Till {
                 static final Object STOCK = new Object(), AUDIT = new Object();
                 static final Lock RENAMED = new ReentrantLock();
-                static int sold;
+                static int sold; static final ReadWriteLock RATES = new ReentrantReadWriteLock();
                 static void handle() {
                     %s
                 }
@@ -56,6 +56,15 @@ final class SharedLockGateIT {
     void passesAnotherKindOfLockWithAnotherName() throws IOException {
         count("price();\nRENAMED.lock(); try { sold++; } finally { RENAMED.unlock(); }", "--baseline=main")
                 .ends(0);
+    }
+
+    @Test
+    void givesANoticeForANewReadLock() throws IOException {
+        String handler =
+                "price();\nsynchronized (STOCK) { sold++; }\n" + "RATES.readLock().lock(); RATES.readLock().unlock();";
+
+        assertThat(count(handler, "--baseline=main").ends(0).out())
+                .contains("Threads can now contend for the read lock Till.RATES", "The likely cause is Till.handle");
     }
 
     private static String failure(String handler) throws IOException {

@@ -132,6 +132,11 @@ public final class MetricCode {
         method.slot(second.number(), item);
     }
 
+    /** Stack: ... -> ..., int; the index of a metric's item in the counters. */
+    public void pushIndex(BuiltInMetric metric, String item) {
+        push(method.slot(metric.number(), item));
+    }
+
     /** Stack: ... -> ..., long[], int; the counters and the index of the method's instructions in them. */
     public void pushInstructionCounter() {
         CounterCalls.page(mv, method.pageLocal, method.sites.instructions());

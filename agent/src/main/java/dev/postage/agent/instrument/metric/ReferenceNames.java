@@ -75,9 +75,9 @@ public final class ReferenceNames {
         top = value instanceof Type type ? new Source(type.getInternalName(), "class", "") : null;
     }
 
-    /** A call has returned. A write lock keeps the name of the field that holds both locks. */
+    /** A call has returned. A read or write lock keeps the name of the field that holds both locks. */
     void called(MetricEmitter.Call call) {
-        if (top == null || !call.name().equals("writeLock")) {
+        if (top == null || !(call.name().equals("writeLock") || call.name().equals("readLock"))) {
             top = new Source(call.owner(), call.name(), "()");
         }
     }

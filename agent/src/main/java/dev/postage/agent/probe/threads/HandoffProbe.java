@@ -62,7 +62,9 @@ public final class HandoffProbe implements Probe {
                 mv.visitInsn(Opcodes.DUP); // thread, thread
                 mv.visitTypeInsn(Opcodes.INSTANCEOF, "java/lang/VirtualThread"); // thread, virtual
                 mv.visitMethodInsn(Opcodes.INVOKESTATIC, VIRTUAL_THREADS, "starts", "(Ljava/lang/Thread;Z)J", false);
-                code.add(BuiltInMetric.THREADS_STARTED);
+                mv.visitInsn(Opcodes.DUP2); // started, started
+                code.add(BuiltInMetric.THREADS_STARTED); // started
+                code.add(BuiltInMetric.WORK_VIRTUAL_THREAD);
             }
         }
 

@@ -84,7 +84,7 @@ final class SharedLockEmitter implements MetricEmitter {
         // the caller of an override has reported it already
         boolean reported = call.opcode() == Opcodes.INVOKESPECIAL && call.name().equals(code.name());
         boolean possible = call.opcode() != Opcodes.INVOKESTATIC && !reported;
-        acquiring = possible && acquires(call.name(), call.descriptor());
+        acquiring = possible && (acquires(call.name(), call.descriptor()) || asksForReadStamp(call));
         if (acquiring) {
             code.saveOperands(call);
         } else if (possible && releases(call) && !code.isBuffered()) {
@@ -98,12 +98,13 @@ final class SharedLockEmitter implements MetricEmitter {
 
     @Override
     public void afterCall(MetricCode code, Call call) {
-        if (acquiring && mayWait(code, call)) {
+        if (acquiring && (asksForReadStamp(call) || mayWait(code, call))) {
             pushAcquired(code.visitor(), call.descriptor()); // acquired
             code.pushOperand(0); // acquired, lock
-            String counters = pushCounters(
-                    code, call.descriptor().startsWith("()") ? code.nameOfReference() : code.nameOfLockField());
-            report(code, "locked", "(ILjava/lang/Object;" + counters + ")V");
+            String item = item(call.descriptor().startsWith("()") ? code.nameOfReference() : code.nameOfLockField());
+            String counters = pushCounters(code, item, asksForReadStamp(call));
+            code.pushIndex(BuiltInMetric.LOCKS_READ, item);
+            report(code, "locked", "(ILjava/lang/Object;" + counters + "I)V");
         } else if (acquiring && !code.isBuffered()) {
             pushAcquired(code.visitor(), call.descriptor()); // acquired
             code.pushOperand(0); // acquired, lock
@@ -127,6 +128,14 @@ final class SharedLockEmitter implements MetricEmitter {
         };
     }
 
+    private static boolean asksForReadStamp(Call call) {
+        return switch (call.name()) {
+            case "readLock", "readLockInterruptibly" -> call.descriptor().equals("()J");
+            case "tryReadLock" -> call.descriptor().endsWith("TimeUnit;)J");
+            default -> false;
+        };
+    }
+
     private static boolean releases(Call call) {
         return switch (call.name()) {
             case "unlock", "unlockWrite", "tryUnlockWrite", "tryConvertToReadLock", "tryConvertToOptimisticRead" ->
@@ -146,7 +155,7 @@ final class SharedLockEmitter implements MetricEmitter {
 
     /** Stack: ..., monitor -> .... */
     private void entersMonitor(MetricCode code, String name) {
-        report(code, "entersMonitor", "(Ljava/lang/Object;" + pushCounters(code, name) + ")V");
+        report(code, "entersMonitor", "(Ljava/lang/Object;" + pushCounters(code, item(name), false) + ")V");
     }
 
     private static void leavesMonitor(MetricCode code) {
@@ -157,15 +166,22 @@ final class SharedLockEmitter implements MetricEmitter {
     }
 
     /** Stack: ... -> ..., pending, page, method, slot; or class, slot in a buffered method. Returns their descriptors. */
-    private String pushCounters(MetricCode code, String name) {
-        String item = name.isEmpty() ? "(unnamed, in " + MetricCode.simpleName(className) + ")" : name;
+    private String pushCounters(MetricCode code, String item, boolean readStamp) {
         if (code.isBuffered()) {
-            return code.pushSlot(BuiltInMetric.LOCKS_SHARED, item);
+            return code.pushSlot(readStamp ? BuiltInMetric.LOCKS_READ : BuiltInMetric.LOCKS_SHARED, item);
         }
         code.pushPendingInstructions();
         code.pushInstructionCounter();
-        code.pushAdjacentSlots(BuiltInMetric.LOCKS_SHARED, BuiltInMetric.LOCKS_INSTRUCTIONS, item);
+        if (readStamp) {
+            code.pushIndex(BuiltInMetric.LOCKS_READ, item);
+        } else {
+            code.pushAdjacentSlots(BuiltInMetric.LOCKS_SHARED, BuiltInMetric.LOCKS_INSTRUCTIONS, item);
+        }
         return "I[JII";
+    }
+
+    private String item(String name) {
+        return name.isEmpty() ? "(unnamed, in " + MetricCode.simpleName(className) + ")" : name;
     }
 
     private static void report(MetricCode code, String method, String descriptor) {

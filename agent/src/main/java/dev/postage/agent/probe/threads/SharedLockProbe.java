@@ -54,7 +54,9 @@ public final class SharedLockProbe implements Probe {
         if (metric == BuiltInMetric.LOCKS_INSTRUCTIONS && PostageCounters.skipsSections) {
             return "it slows a JVM down, so it needs the agent option metrics=locks.instructions.";
         }
-        boolean own = metric == BuiltInMetric.LOCKS_SHARED || metric == BuiltInMetric.LOCKS_INSTRUCTIONS;
+        boolean own = metric == BuiltInMetric.LOCKS_SHARED
+                || metric == BuiltInMetric.LOCKS_READ
+                || metric == BuiltInMetric.LOCKS_INSTRUCTIONS;
         return own && !PostageDeliveries.apart && !PostageSharedLocks.sawMessages()
                 ? "Postage needs to know where a message begins. Name the handler with --delivery."
                 : "";

@@ -31,6 +31,7 @@ final class GrowthSections {
 
     static Content notices(Measured measured) {
         return items(measured.name() + ": ", measured.metricDetails().notices())
+                .indented(SharedLocks.readLocks(measured))
                 .indented(Breaches.ranked(measured).isEmpty() ? Blame.atStartup(measured) : new Content());
     }
 

@@ -169,7 +169,7 @@ record ItemTables(boolean complete) {
         return switch (metric.type()) {
             case SQL_STATEMENTS -> "statement";
             case RETAINED_OBJECTS, RETAINED_BYTES -> "type";
-            case LOCKS_SHARED, LOCKS_INSTRUCTIONS -> "lock";
+            case LOCKS_SHARED, LOCKS_INSTRUCTIONS, LOCKS_READ -> "lock";
             case NATIVE_CALLS -> "method";
             default -> "kind";
         };

@@ -55,6 +55,7 @@ final class Notes {
                 .items(Tone.WARNING, ofEach(report, Notes::loosenedLimits))
                 .items(Tone.WARNING, ofEachProgram(report, PeerSections::changedOptions))
                 .items(Tone.WARNING, TimeNotes.unpriced(report))
+                .items(Tone.WARNING, TimeNotes.legacyPricing(report))
                 .items(Tone.PLAIN, TimeNotes.waivers(report))
                 .items(Tone.FAINT, ClockNotes.dates(report));
     }

@@ -4,6 +4,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.document.Measured;
+import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.MetricFormatter;
@@ -33,6 +34,21 @@ final class SharedLocks {
                 .or(() -> grown(measured, MetricType.LOCKS_INSTRUCTIONS).map(metric -> heldLonger(measured, metric)))
                 .stream()
                 .toList();
+    }
+
+    /** Names the read locks that a notice is about; empty if there is no such notice. */
+    static Content readLocks(Measured measured) {
+        List<String> locks = measured.metricDetails().changedItems().stream()
+                .filter(item -> item.metric().type() == MetricType.LOCKS_READ && item.more() > 0)
+                .filter(item -> measured.metricDetails().notices().stream()
+                        .anyMatch(notice -> notice.metric().equals(item.metric())))
+                .map(ItemGrowth::item)
+                .toList();
+        String introduction = "Threads can now contend for the read lock" + (locks.size() == 1 ? " " : "s ");
+        return locks.isEmpty()
+                ? new Content()
+                : new Content()
+                        .items(List.of(listed(introduction, locks, MAX_NAMED).then(", even without a writer.")));
     }
 
     private static Optional<MetricId> grown(Measured measured, MetricType type) {

@@ -99,7 +99,7 @@ public final class Headline {
             case SOCKET_ROUND_TRIPS -> "waits for " + counted;
             case WAITS -> "causes " + value + (value.equals("1") ? " sleep or timeout" : " sleeps or timeouts");
             case WAIT_MICROS -> "waits for " + value;
-            case LOCKS_SHARED -> "takes " + counted;
+            case LOCKS_SHARED, LOCKS_READ -> "takes " + counted;
             default -> "costs " + counted;
         };
     }
@@ -135,9 +135,14 @@ public final class Headline {
     private static String time(Measured measured) {
         MetricId time = MetricId.time();
         Measure worst = Breaches.ranked(measured).get(0).limit().measure();
-        if (worst.phase() != Phase.STEADY
-                || worst.id().equals(time)
-                || !measured.steady().has(time)) {
+        if (worst.phase() != Phase.STEADY || !measured.steady().has(time)) {
+            return "";
+        }
+        if (TimeNotes.unpricedWorkGrew(measured)) {
+            // one such call can take longer than everything that has a price
+            return ", plus more native calls of unknown cost";
+        }
+        if (worst.id().equals(time)) {
             return "";
         }
         Amount now = measured.steady().of(time);

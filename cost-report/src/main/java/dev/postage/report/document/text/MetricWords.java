@@ -34,6 +34,7 @@ public final class MetricWords {
             MetricType.LOCKS,
             MetricType.LOCKS_SHARED,
             MetricType.LOCKS_INSTRUCTIONS,
+            MetricType.LOCKS_READ,
             MetricType.NATIVE_CALLS,
             MetricType.BYTES_COPIED,
             MetricType.BYTES_PROCESSED);

@@ -7,6 +7,8 @@ import dev.postage.report.document.Acceptance;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TimeDetails;
+import dev.postage.report.runs.time.Work;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,35 @@ public final class TimeNotes {
                 ? Optional.empty()
                 : Optional.of("The estimated time leaves out native code whose cost is unknown: "
                         + PlainText.abridged(methods, ", ", MAX_NAMED, "method") + ".");
+    }
+
+    /** Whether messages regularly make more native calls without a price than they did in the baseline. */
+    static boolean unpricedWorkGrew(Measured measured) {
+        return part(measured, Work.UNPRICED)
+                .flatMap(part -> part.baseline()
+                        .map(before -> Numbers.value(part.quantity()).subtract(Numbers.value(before))))
+                .filter(more -> more.compareTo(Numbers.value(REGULAR)) >= 0)
+                .isPresent();
+    }
+
+    private static Optional<TimeDetails.Part> part(Measured measured, Work work) {
+        return measured.metricDetails().time().stream()
+                .flatMap(time -> time.work().stream())
+                .filter(part -> part.kind().equals(work.key()))
+                .findFirst();
+    }
+
+    /** A line for each scenario whose limits on time were checked with an old baseline's price of virtual threads. */
+    public static List<String> legacyPricing(ReportDocument report) {
+        return ofEach(
+                report,
+                measured -> part(measured, Work.VIRTUAL_THREAD_START)
+                        .filter(part -> measured.judgement().limits().stream()
+                                .anyMatch(check -> check.limit().measure().id().equals(TIME)
+                                        && check.actual().compareTo(MetricFormatter.highest(measured, TIME)) > 0))
+                        .map(part ->
+                                "The baseline counts virtual threads as platform threads, so limits on time overprice"
+                                        + " them. Save it again to correct this."));
     }
 
     /** A line for each scenario whose default limit on instructions is waived. */

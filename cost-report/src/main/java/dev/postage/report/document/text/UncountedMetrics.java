@@ -66,7 +66,7 @@ public final class UncountedMetrics {
         Map<String, List<String>> labelsByReason = new LinkedHashMap<>();
         Map<String, String> shown = new LinkedHashMap<>(reasons);
         // many JVMs lack these by design, so they only matter if a limit goes unchecked
-        Stream.of(MetricType.LOCKS_SHARED, MetricType.LOCKS_INSTRUCTIONS)
+        Stream.of(MetricType.LOCKS_SHARED, MetricType.LOCKS_INSTRUCTIONS, MetricType.LOCKS_READ)
                 .filter(type -> limited.stream().noneMatch(metric -> metric.type() == type))
                 .forEach(type -> shown.remove(type.key()));
         shown.forEach((label, reason) ->

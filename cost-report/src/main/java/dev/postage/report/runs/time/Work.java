@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A kind of work that has a price. The estimate of time is the sum of quantity times price over all kinds.
  *
  * <p>Baselines store quantities, so that both sides of a comparison get the same prices. Changing what a kind counts therefore
- * needs a new version of the baseline format; changing its price does not.
+ * needs a rule for older baselines in {@code LegacyPricing}; changing its price does not.
  */
 public enum Work {
     MOVE("move", "loads, stores and jumps"),
@@ -49,7 +49,8 @@ public enum Work {
     UNPRICED("unpriced", "native calls without a price"),
     SYSTEM_CALL("system-call", "system calls"),
     PARK("park", "times that a thread parks or wakes another"),
-    THREAD_START("thread-start", "threads started", "threads.started"),
+    THREAD_START("thread-start", "platform threads started", "threads.started"),
+    VIRTUAL_THREAD_START("virtual-thread-start", "virtual threads started"),
     SOCKET_WRITE("socket-write", "socket writes", "socket.writes"),
     CONNECTION("connection", "connections opened", "socket.connections"),
     FILE_WRITE("file-write", "file writes", "file.writes"),

@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.report.baseline.PooledLocks;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
@@ -7,6 +8,7 @@ import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
@@ -82,7 +84,12 @@ public final class ScenarioBooks {
                         && !(isBackground() && metric.type().isWaiting()))
                 .filter(metric -> !isLeftToLimit(Measure.steady(metric)) && isLarge(Measure.steady(metric)))
                 .map(metric -> new LargeGrowth(
-                        Part.MESSAGE, metric, before.figures().steady(metric), cost.steady(metric), false, site()));
+                        Part.MESSAGE,
+                        metric,
+                        before.figures().steady(metric),
+                        cost.steady(metric),
+                        false,
+                        site(metric)));
     }
 
     /**
@@ -118,7 +125,20 @@ public final class ScenarioBooks {
         return cost.serviceRow().filter(row -> !row.isEndpoint()).isPresent();
     }
 
+    /** Whether most messages take one more read lock. One that replaces an exclusive lock is an improvement. */
+    private boolean takesNewReadLock(Measure measure) {
+        long exclusive =
+                cost.figures().steady().minus(before.figures().steady()).extra(MetricType.LOCKS_SHARED.key());
+        long more = cost.lowest(measure).difference()
+                - before.highestExpected(measure).difference()
+                - PooledLocks.growth(before, Recorded.of(cost), measure.id());
+        return 2 * (more + Math.min(0, exclusive)) > cost.figures().messages();
+    }
+
     private boolean isLarge(Measure measure) {
+        if (measure.id().type() == MetricType.LOCKS_READ) {
+            return takesNewReadLock(measure);
+        }
         Amount most = before.highestExpected(measure);
         Amount least = cost.lowest(measure);
         return least.difference() / LARGE_FACTOR > most.difference()
@@ -137,8 +157,11 @@ public final class ScenarioBooks {
     }
 
     /** The program's own method that grew most, because most of the growth is usually in what that calls. */
-    private Optional<LargeGrowth.Site> site() {
-        List<MethodKey> grown = grown().map(MethodGrowth::method).toList();
+    private Optional<LargeGrowth.Site> site(MetricId metric) {
+        List<MethodKey> grown = grown().filter(
+                        growth -> metric.type() != MetricType.LOCKS_READ || metric.of(growth.more()) > 0)
+                .map(MethodGrowth::method)
+                .toList();
         return Stream.concat(grown.stream().filter(before::isOwn), grown.stream())
                 .findFirst()
                 .map(LargeGrowth.Site::of);

@@ -177,6 +177,18 @@ final class TimeReportTest {
     }
 
     @Test
+    void theHeadlineHasNoEstimateIfUnpricedCallsGrew() throws Exception {
+        Estimated before = copying(10_000).quantity(Work.UNPRICED, 1);
+        Estimated now = copying(12_000).instructions(1_500);
+
+        assertThat(TerminalReport.render(report(now.quantity(Work.UNPRICED, 1).after(before)), false))
+                .contains("50 % more work (about 10 µs -> 12 µs)");
+        assertThat(TerminalReport.render(report(now.quantity(Work.UNPRICED, 2).after(before)), false))
+                .contains("50 % more work, plus more native calls of unknown cost")
+                .doesNotContain("(about");
+    }
+
+    @Test
     void flameGraphsHaveUnits() throws Exception {
         CallTree tree = new CallTree(List.of(new CallTree.Call(-1, Estimated.HANDLER, TIME.counts(864_321))));
         FlameGraph graph = FlameGraph.of(new Caption("raw", "estimated time", "JDK 17", List.of()), TIME, 10, tree);

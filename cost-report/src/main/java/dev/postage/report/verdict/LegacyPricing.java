@@ -1,0 +1,87 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.baseline.Baseline;
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Spread;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.TimeEstimate;
+import dev.postage.report.runs.time.Work;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps the verdicts of baselines that predate a kind of work, by checking limits on time at the prices of their day.
+ * Direct buffers were free then, and a virtual thread cost as much as a platform thread.
+ *
+ * @param missing by how much the priced work of a cost differs from what its baseline would record; usually zero
+ * @param assumed the same for the baseline's own work, as far as the cost suggests
+ */
+record LegacyPricing(Counts missing, Counts assumed) {
+    /** The digests of the released price tables that have only one kind of thread. */
+    private static final Set<String> WITHOUT_VIRTUAL_THREADS = Set.of("d9e9d57a", "4d02e03b");
+
+    static LegacyPricing of(Optional<Recorded> before, Cost cost) {
+        return before.filter(entry -> has(entry, MetricType.TIME))
+                .map(entry -> between(entry, cost.figures()))
+                .orElse(new LegacyPricing(Counts.ZERO, Counts.ZERO));
+    }
+
+    private static LegacyPricing between(Recorded entry, Figures now) {
+        long bytes = has(entry, MetricType.BYTES_DIRECT) ? 0 : quantity(now, Work.DIRECT_BUFFER_BYTE);
+        long virtual = WITHOUT_VIRTUAL_THREADS.contains(entry.prices()) ? quantity(now, Work.VIRTUAL_THREAD_START) : 0;
+        long replaced = Math.max(0, quantity(entry.figures(), Work.THREAD_START) - quantity(now, Work.THREAD_START));
+        return new LegacyPricing(correction(bytes, virtual), correction(bytes, virtual > 0 ? replaced : 0));
+    }
+
+    private static Counts correction(long directBytes, long virtualThreads) {
+        return TimeEstimate.of(Map.of(
+                Work.DIRECT_BUFFER_BYTE, directBytes,
+                Work.VIRTUAL_THREAD_START, virtualThreads,
+                Work.THREAD_START, -virtualThreads));
+    }
+
+    private static long quantity(Figures figures, Work work) {
+        return TimeEstimate.quantities(figures.steady()).getOrDefault(work, 0L);
+    }
+
+    private static boolean has(Recorded entry, MetricType type) {
+        return entry.figures().metrics().stream().anyMatch(metric -> metric.type() == type);
+    }
+
+    /** The cost to check limits against. */
+    Cost removedFrom(Cost cost) {
+        if (missing.equals(Counts.ZERO)) {
+            return cost;
+        }
+        Figures all = cost.figures();
+        // subtracting a rounded price could leave a nanosecond behind
+        Counts steady = TimeEstimate.repriced(all.steady().minus(missing));
+        Counts removed = all.steady().minus(steady);
+        Spread range = cost.spread();
+        return new Cost(
+                        cost.scenario(),
+                        new Figures(all.messages(), steady, all.cold(), all.run(), all.metrics()),
+                        cost.methods(),
+                        cost.types(),
+                        cost.owners(),
+                        cost.coldOwners(),
+                        cost.exactness(),
+                        cost.linearity(),
+                        cost.runs(),
+                        cost.repeats(),
+                        new Spread(
+                                range.lowest().minus(removed), range.highest().minus(removed), range.jvms()))
+                .withSizes(cost.sizes());
+    }
+
+    /** The baseline to show next to the whole cost. It assumes today's direct buffers and platform threads. */
+    Baseline addedTo(Baseline baseline) {
+        return baseline instanceof Baseline.Present present && !assumed.equals(Counts.ZERO)
+                ? new Baseline.Present(present.name(), present.recorded().shiftedBy(assumed))
+                : baseline;
+    }
+}
