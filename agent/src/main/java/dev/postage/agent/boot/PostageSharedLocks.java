@@ -12,7 +12,7 @@ import jdk.internal.vm.annotation.DontInline;
  * {@code pending} is the unsigned number of instructions that they have run but not yet added there.
  */
 public final class PostageSharedLocks {
-    /** The {@code readSlot} of a monitor. */
+    /** The {@code readSlot} of a monitor, or of a lock that was not acquired. */
     private static final int NO_SLOT = -1;
 
     /** Whether any delivery or test has begun. */
@@ -96,12 +96,12 @@ public final class PostageSharedLocks {
     /**
      * A call has returned that may have acquired a lock of {@code java.util.concurrent}.
      *
-     * @param acquired 0 if it has not
+     * @param readSlot -1 if it has not
      */
     @DontInline
-    public static void locked(int acquired, Object lock, int pending, long[] page, int method, int slot, int readSlot) {
+    public static void locked(int readSlot, Object lock, int pending, long[] page, int method, int slot) {
         try {
-            PostageSharedLocks locks = acquired == 0 ? null : ofMessage();
+            PostageSharedLocks locks = readSlot == NO_SLOT ? null : ofMessage();
             if (locks != null) {
                 locks.takes(lock, pending, page, method, slot, readSlot);
             }
@@ -112,9 +112,9 @@ public final class PostageSharedLocks {
 
     /** The same in a JVM with buffers. */
     @DontInline
-    public static void locked(int acquired, Object lock, int classNumber, int slot, int readSlot) {
+    public static void locked(int readSlot, Object lock, int classNumber, int slot) {
         try {
-            PostageSharedLocks locks = acquired == 0 ? null : ofMessage();
+            PostageSharedLocks locks = readSlot == NO_SLOT ? null : ofMessage();
             if (locks != null) {
                 locks.takes(lock, classNumber, slot, readSlot);
             }

@@ -100,11 +100,11 @@ final class SharedLockEmitter implements MetricEmitter {
     public void afterCall(MetricCode code, Call call) {
         if (acquiring && (asksForReadStamp(call) || mayWait(code, call))) {
             pushAcquired(code.visitor(), call.descriptor()); // acquired
-            code.pushOperand(0); // acquired, lock
             String item = item(call.descriptor().startsWith("()") ? code.nameOfReference() : code.nameOfLockField());
+            toReadSlot(code, item); // readSlot
+            code.pushOperand(0); // readSlot, lock
             String counters = pushCounters(code, item, asksForReadStamp(call));
-            code.pushIndex(BuiltInMetric.LOCKS_READ, item);
-            report(code, "locked", "(ILjava/lang/Object;" + counters + "I)V");
+            report(code, "locked", "(ILjava/lang/Object;" + counters + ")V");
         } else if (acquiring && !code.isBuffered()) {
             pushAcquired(code.visitor(), call.descriptor()); // acquired
             code.pushOperand(0); // acquired, lock
@@ -151,6 +151,17 @@ final class SharedLockEmitter implements MetricEmitter {
         } else {
             mv.visitInsn(descriptor.endsWith("Z") ? Opcodes.DUP : Opcodes.ICONST_1);
         }
+    }
+
+    /** Stack: ..., acquired -> ..., slot; -1 if not acquired. An emitter has no room on the stack for both. */
+    private static void toReadSlot(MetricCode code, String item) {
+        MethodVisitor mv = code.visitor();
+        code.push(1); // acquired, 1
+        mv.visitInsn(Opcodes.IAND); // 1 or 0
+        code.push(1); // 1 or 0, 1
+        mv.visitInsn(Opcodes.ISUB); // 0 or -1
+        code.pushIndex(BuiltInMetric.LOCKS_READ, item); // 0 or -1, slot
+        mv.visitInsn(Opcodes.IOR); // slot or -1
     }
 
     /** Stack: ..., monitor -> .... */
