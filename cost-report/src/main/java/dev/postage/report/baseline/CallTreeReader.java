@@ -33,7 +33,8 @@ final class CallTreeReader {
         if (nextIs("metrics")) {
             columns = columns.measuring(Columns.metrics(expect("metrics")));
         }
-        boolean samePrices = nextIs("prices") && expect("prices").rest().equals(TimeEstimate.pricesId());
+        boolean samePrices =
+                nextIs("prices") && TimeEstimate.hasSamePrices(expect("prices").rest());
         int paths = 0;
         for (; next < lines.size() && !nextIs("end"); paths++) {
             addPath(lines.get(next++).fields(), columns);

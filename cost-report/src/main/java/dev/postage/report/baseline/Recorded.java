@@ -158,7 +158,7 @@ public record Recorded(
 
     /** Whether the methods have an estimate of time that can be compared with a new one. */
     public boolean hasTimeByMethod() {
-        return figures.metrics().contains(MetricId.time()) && prices.equals(TimeEstimate.pricesId());
+        return figures.metrics().contains(MetricId.time()) && TimeEstimate.hasSamePrices(prices);
     }
 
     /** The lowest value that any JVM measured. */

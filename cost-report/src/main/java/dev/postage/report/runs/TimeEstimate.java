@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -29,12 +30,7 @@ public final class TimeEstimate {
     private static final Map<Work, String> WORK_KEYS = keys(WORK);
     private static final Map<Work, String> TIME_KEYS = keys(LABEL);
 
-    private static final String PRICES_ID = "%08x"
-            .formatted(Stream.of(Work.values())
-                    .map(work -> work.key() + "="
-                            + Double.doubleToLongBits(Prices.shipped().of(work)))
-                    .toList()
-                    .hashCode());
+    private static final String PRICES_ID = digest(work -> true);
 
     private TimeEstimate() {}
 
@@ -108,6 +104,22 @@ public final class TimeEstimate {
     /** A digest of this release's prices. Files keep it with any estimate that cannot be computed again from quantities. */
     public static String pricesId() {
         return PRICES_ID;
+    }
+
+    /** Whether stored times that were priced by the table with this digest can be compared with today's. */
+    public static boolean hasSamePrices(String pricesId) {
+        // a table that only lacks the price of a virtual thread agrees on everything else
+        return pricesId.equals(PRICES_ID) || pricesId.equals(digest(work -> work != Work.VIRTUAL_THREAD_START));
+    }
+
+    private static String digest(Predicate<Work> included) {
+        return "%08x"
+                .formatted(Stream.of(Work.values())
+                        .filter(included)
+                        .map(work -> work.key() + "="
+                                + Double.doubleToLongBits(Prices.shipped().of(work)))
+                        .toList()
+                        .hashCode());
     }
 
     /** The native methods whose own work is missing from the estimate in priced counts, with their calls. */

@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.sample.StoredRelease;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ final class StoredBaselinesTest {
         Path file = release.files().resolve("baselines/" + name + ".txt");
 
         assertThat(BaselineWriter.text(BaselineReader.read(file))).isEqualTo(Files.readString(file));
+        assertThat(BaselineReader.read(file).values()).allMatch(entry -> TimeEstimate.hasSamePrices(entry.prices()));
     }
 
     @ParameterizedTest
