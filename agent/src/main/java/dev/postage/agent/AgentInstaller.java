@@ -13,6 +13,7 @@ import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageTree;
+import dev.postage.agent.boot.PostageUncounted;
 import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.cache.StartupClasses;
 import dev.postage.agent.cache.StartupJarWriter;
@@ -96,6 +97,7 @@ final class AgentInstaller {
         PostageTree.warmUp = options.warmUp();
         PostageTasks.follows = options.follows();
         PostageInside.on = !options.inside().isEmpty();
+        PostageUncounted.on = options.pinned();
         PostageClock.on = options.timed();
         PostageDirectMemory.on = options.retained();
         PostageCounters.skipsSections = !options.workUnderLocks();

@@ -38,10 +38,20 @@ final class TestRun implements CloseableResource, AutoCloseable {
             throw new UncheckedIOException("cannot read the baselines in " + OutputDirectories.baselines(), e);
         }
         try {
-            this.folder = Files.createTempDirectory("postage-junit");
+            this.folder = Files.createTempDirectory(temporaryFolder(), "postage-junit");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create a temporary folder", e);
         }
+    }
+
+    /** The mocking agent is copied there, and the JVM ends an agent's path at its first equals sign. */
+    private static Path temporaryFolder() {
+        String usual = System.getProperty("java.io.tmpdir");
+        return Stream.of(usual, "/tmp", System.getProperty("user.home"))
+                .map(name -> Path.of(name).toAbsolutePath())
+                .filter(folder -> !folder.toString().contains("=") && Files.isWritable(folder))
+                .findFirst()
+                .orElse(Path.of(usual));
     }
 
     static TestRun of(ExtensionContext context) {

@@ -1,6 +1,8 @@
 package dev.postage.plugin;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,16 +41,29 @@ public record TestAgent(Path jar, Path jdk, CountsFolder counts, Path classCache
             throw new PostageException("The tests run on Java " + tooOld.get() + ", but Postage's agent needs Java "
                     + MeasuredJdk.OLDEST + " or newer. Run them on a newer toolchain, or set postage.skip.");
         }
-        if (jar.toString().contains("=")) {
-            throw new PostageException("The JVM cannot load the agent " + jar + ", because its path contains an equals"
-                    + " sign. Move the build tool's repository or cache to another folder.");
+        try {
+            AgentPath.loadable(jar);
+        } catch (IOException e) {
+            throw new PostageException(e.getMessage() + ".", e);
         }
     }
 
-    /** The argument for {@code java}, not quoted. */
+    /**
+     * The argument for {@code java}, not quoted.
+     *
+     * @throws UncheckedIOException if the agent cannot run from this jar, which {@link #prepare} also reports
+     */
     public String argument() {
-        return "-javaagent:" + jar + "=out=" + escaped(counts.template()) + ",woven="
+        return "-javaagent:" + loadableJar() + "=out=" + escaped(counts.template()) + ",woven="
                 + escaped(cacheFile().toString()) + (options.isBlank() ? "" : "," + options.strip());
+    }
+
+    private Path loadableJar() {
+        try {
+            return AgentPath.loadable(jar);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
     }
 
     /** The agent ignores a cache that was made under other conditions and never replaces it, so they are part of the name. */

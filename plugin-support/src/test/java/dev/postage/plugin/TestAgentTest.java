@@ -31,6 +31,16 @@ final class TestAgentTest {
     }
 
     @Test
+    void attachesACopyOfAJarWhosePathHasAnEqualsSign() throws Exception {
+        Path workspace = Files.createDirectory(folder.resolve("jdk=17"));
+        Path jar = Files.writeString(workspace.resolve("postage.jar"), "agent");
+        TestAgent agent = new TestAgent(jar, folder, new CountsFolder(workspace), workspace.resolve("cache"), "");
+        agent.prepare();
+        assertThat(Path.of(agent.argument().replaceFirst("-javaagent:([^=]*)=.*", "$1")))
+                .hasContent("agent");
+    }
+
+    @Test
     void refusesAJdkOnWhichTheAgentCannotRun() throws IOException {
         Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"11.0.2\"");
         assertThatThrownBy(agent("")::prepare).hasMessageStartingWith("The tests run on Java 11, but");

@@ -42,6 +42,7 @@ public final class PostageDeliveries {
             synchronized (LOCK) {
                 deliveries = 0;
                 begun = false;
+                PostageUncounted.beginMeasurement();
             }
         } finally {
             PostageThreads.unmute(state);

@@ -3,6 +3,7 @@ package dev.postage.agent.runtime;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.boot.PostageUncounted;
 import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.cache.StartupClasses;
 import dev.postage.agent.cache.StartupJarWriter;
@@ -20,6 +21,7 @@ import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.metric.ExtraMetric;
 import dev.postage.agent.instrument.rewrite.AgentLaunchVisitor;
 import dev.postage.agent.instrument.rewrite.UncountedCodeTracer;
+import dev.postage.agent.instrument.rewrite.UncountedPassTracer;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.sites.SiteRegistry;
@@ -238,11 +240,23 @@ public final class CountingTransformer implements ClassFileTransformer {
         return traced(name, classFile, List.of()).orElse(null);
     }
 
-    /** Empty unless tests are counted separately. */
+    /** Makes these methods, or without any the whole class, report who runs them and when; empty if unchanged. */
     private Optional<byte[]> traced(String name, byte[] classFile, List<String> methods) {
         Optional<byte[]> traced = origins.isEmpty() ? Optional.empty() : UncountedCodeTracer.trace(classFile, methods);
         if (traced.isPresent()) {
             coverage.traced(name, methods);
+        }
+        if (!PostageUncounted.on) {
+            return traced;
+        }
+        for (String method : methods.isEmpty() ? List.of("") : methods) {
+            int number = PostageUncounted.number(method.isEmpty() ? name : name + "#" + method);
+            Optional<byte[]> watched = UncountedPassTracer.trace(traced.orElse(classFile), method, number);
+            if (watched.isPresent()) {
+                traced = watched;
+            } else {
+                PostageUncounted.cannotWatch(number);
+            }
         }
         return traced;
     }

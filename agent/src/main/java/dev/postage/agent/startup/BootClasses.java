@@ -71,6 +71,7 @@ public final class BootClasses {
         lazy("PostageAgentOverhead"),
         lazy("PostageDeliveries"),
         early("PostageInvocations"),
+        early("PostageUncounted"),
         early("PostagePaths"),
         lazy("PostageType"),
         lazy("PostageTypes"),

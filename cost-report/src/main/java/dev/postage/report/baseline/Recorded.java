@@ -23,6 +23,7 @@ import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.TimeEstimate;
+import dev.postage.report.runs.UncountedReach;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -324,7 +325,7 @@ public record Recorded(
                     runs.upper().coverage().classes(),
                     most(runs, Coverage::hiddenUncounted),
                     most(runs, Coverage::excludedOfProgram),
-                    most(runs, coverage -> coverage.failed().size()));
+                    UncountedReach.inWholeRuns(runs).size());
         }
 
         private static long most(RunSet runs, ToLongFunction<Coverage> size) {

@@ -35,6 +35,15 @@ public final class AgentJar {
         }
     }
 
+    /**
+     * The agent's jar under a path that {@code -javaagent} accepts.
+     *
+     * @throws LaunchException like {@link #find} and {@link AgentPath#loadable}
+     */
+    public static Path loadable() throws LaunchException {
+        return AgentPath.loadable(find());
+    }
+
     private static boolean isAgent(Path jar) throws IOException {
         try (JarFile file = new JarFile(jar.toFile())) {
             Manifest manifest = file.getManifest();

@@ -49,6 +49,7 @@ public final class JvmCommands {
         if (plan.clock() == Clock.WORK) {
             StartFlags.all().forEach(flag -> options.add(flag.word()));
         }
+        options.addAll(HeapCap.ofMeasured(plan, program, jvm.environment()));
         options.addAll(patch);
         // other agents come first, so that the code they add is counted
         options.addAll(plan.inheritedOptions());

@@ -77,7 +77,8 @@ public record PlainJvm(JavaHome java, Map<String, String> environment, Path temp
     }
 
     private Command command(Program program, SortedMap<String, String> variables) throws LaunchException {
-        Program complete = program.withOptions(List.of("-Djava.io.tmpdir=" + temporary));
+        Program complete = program.withOptions(List.of("-Djava.io.tmpdir=" + temporary))
+                .withOptions(HeapCap.ofPlain(program, environment));
         return JvmCommands.of(java, complete, variables, environment);
     }
 }

@@ -89,6 +89,7 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
             throw new LaunchException(testFailure(result) + hints, lastLines);
         }
         String advice = MainClassHint.of(plan.program().classPath(), lastLines)
+                .or(() -> HeapCap.hint(result.command().words(), lastLines))
                 .orElseGet(() -> InputHint.of(result.command(), lastLines));
         throw new LaunchException(describe(plan, deliveries) + failure(result) + hints + advice, lastLines);
     }
@@ -119,7 +120,8 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
         int exitCode = result.exitCode().orElseThrow();
         return exitCode == KILLED
                 ? " was killed (exit code " + KILLED
-                        + "), probably because the system ran out of memory. Each measured JVM has a 1 GB heap: give"
+                        + "), probably because the system ran out of memory. Each measured JVM has a 1 GB heap"
+                        + " by default: give"
                         + " the machine or container more memory, set a smaller heap with -Xmx, or measure fewer"
                         + " scenarios at once"
                 : " failed with exit code " + exitCode + ": " + FailureReason.of(result.lastLines());

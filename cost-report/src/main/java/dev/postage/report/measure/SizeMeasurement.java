@@ -6,7 +6,6 @@ import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.ScenarioLauncher;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.measure.runner.ScenarioRunner.Start;
@@ -16,6 +15,7 @@ import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.Tally;
+import dev.postage.report.runs.UncountedReach;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -49,7 +49,7 @@ record SizeMeasurement(ScenarioRunner runner, ScenarioPlan plan, RunSet largest,
     private Cost measure(NotifyingRunner runs) throws LaunchException, InterruptedException {
         long size = runs.plan().sizes().largest();
         try {
-            return size == plan.sizes().largest() ? atLargestSize() : atSmallerSize(runs);
+            return size == plan.sizes().largest() ? atLargestSize() : complete(atSmallerSize(runs), size);
         } catch (RunException e) {
             throw new LaunchException("at size " + size + ": " + e.getMessage());
         }
@@ -64,7 +64,7 @@ record SizeMeasurement(ScenarioRunner runner, ScenarioPlan plan, RunSet largest,
         if (isSteadyEarly()) {
             Cost quick = cost(RunSet.within(run(runs, 2 * FEW), List.of(FEW, 2 * FEW)));
             // it can take more small messages than large ones to warm up
-            if (quick.repeatable()) {
+            if (quick.repeatable() && UncountedReach.inSteadyCost(quick.runs()).isEmpty()) {
                 return quick;
             }
         }
@@ -104,15 +104,18 @@ record SizeMeasurement(ScenarioRunner runner, ScenarioPlan plan, RunSet largest,
     }
 
     /** The verdict only knows of the classes that could not be counted at the largest size. */
-    private Run run(NotifyingRunner runs, long deliveries) throws LaunchException, InterruptedException {
-        Run run = runs.run(deliveries, Start.FRESH);
-        List<Coverage.Uncounted> failed = run.coverage().failed();
-        if (!failed.isEmpty() && largest.upper().coverage().failed().isEmpty()) {
-            throw new LaunchException(ScenarioLauncher.describe(runs.plan(), deliveries) + " ran "
-                    + failed.get(0).className()
-                    + ", which could not be counted. Exclude that class, or leave out this size");
+    private Cost complete(Cost smaller, long size) throws LaunchException {
+        List<Coverage.Uncounted> failed = UncountedReach.inSteadyCost(smaller.runs());
+        if (!failed.isEmpty() && UncountedReach.inSteadyCost(largest).isEmpty()) {
+            throw new LaunchException(
+                    "the messages of size " + size + " ran " + failed.get(0).className()
+                            + ", which could not be counted. Exclude that class, or leave out this size");
         }
-        return run;
+        return smaller;
+    }
+
+    private static Run run(NotifyingRunner runs, long deliveries) throws LaunchException, InterruptedException {
+        return runs.run(deliveries, Start.FRESH);
     }
 
     /** A cost that is expected to vary is always the plain difference, and never that of another range of messages. */

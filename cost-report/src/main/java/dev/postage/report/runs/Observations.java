@@ -65,7 +65,8 @@ public final class Observations {
             PENDING_TASKS,
             LIBRARY_WARNINGS,
             AWAITED_ANSWERS,
-            UncountedCode.IN_BACKGROUND);
+            UncountedCode.IN_BACKGROUND,
+            UncountedCode.PASSES);
 
     private Observations() {}
 

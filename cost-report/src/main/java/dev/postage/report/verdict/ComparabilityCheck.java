@@ -9,13 +9,14 @@ import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.PlatformChange;
-import dev.postage.report.runs.Run;
 import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.runs.UncountedReach;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Verdict.Obstacle.LowerCoverage;
 import dev.postage.report.verdict.Verdict.Obstacle.LowerCoverage.Kind;
@@ -31,7 +32,7 @@ final class ComparabilityCheck {
 
     static List<Verdict.Obstacle> between(Optional<Recorded> recorded, Cost cost, List<Limit> limits) {
         List<Verdict.Obstacle> obstacles = new ArrayList<>();
-        List<Coverage.Uncounted> failed = failed(cost);
+        List<Coverage.Uncounted> failed = UncountedReach.inSteadyCost(cost.runs());
         if (!failed.isEmpty()) {
             obstacles.add(new Verdict.Obstacle.FailedClasses(failed));
         }
@@ -46,7 +47,10 @@ final class ComparabilityCheck {
         laterWork(cost).ifPresent(obstacles::add);
         recorded.ifPresent(before -> addDifferences(before, cost, obstacles));
         limits.stream()
-                .flatMap(limit -> unmeasured(limit, recorded, cost).stream())
+                .flatMap(limit ->
+                        unmeasured(limit, recorded, cost)
+                                .or(() -> uncountedOneTimeWork(limit, recorded, cost))
+                                .stream())
                 .distinct()
                 .forEach(obstacles::add);
         return List.copyOf(obstacles);
@@ -108,14 +112,11 @@ final class ComparabilityCheck {
                 .ifPresent(sizes -> obstacles.add(new Verdict.Obstacle.OtherFingerprint(List.of(sizes))));
         CoverageSize then = before.coverage();
         CoverageSize now = CoverageSize.of(cost.runs());
-        // the hidden classes from before the agent's start depend on the module path, other agents and the platform
-        if (!cost.runs().fingerprint().entries().containsKey(Fingerprint.INHERITED_OPTIONS)
-                && PlatformChange.between(before.fingerprint(), cost.runs().fingerprint())
-                        .isEmpty()) {
-            addIfCoverageFell(Kind.HIDDEN, then.hidden(), now.hidden(), obstacles);
-        }
+        // hidden classes from before the agent's start are not compared: it regenerates those that a program can reach
         long excluded = LegacyBaselines.excludedProgramClasses(then.excluded(), before.fingerprint());
-        addIfCoverageFell(Kind.EXCLUDED, excluded, now.excluded(), obstacles);
+        if (now.excluded() > excluded) {
+            obstacles.add(new LowerCoverage(Kind.EXCLUDED, excluded, now.excluded()));
+        }
         long messages = cost.figures().messages();
         if (messages != before.figures().messages()) {
             obstacles.add(new Verdict.Obstacle.OtherMessages(before.figures().messages(), messages));
@@ -135,18 +136,19 @@ final class ComparabilityCheck {
         return scaling.sizes().stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    // Each kind is checked separately, so that a fall in one cannot hide a rise in the other.
-    private static void addIfCoverageFell(Kind kind, long before, long now, List<Verdict.Obstacle> obstacles) {
-        if (now > before) {
-            obstacles.add(new LowerCoverage(kind, before, now));
+    /** Why a limit on the cold start or the whole run cannot be checked; empty if no uncounted code affects it. */
+    static Optional<Verdict.Obstacle> uncountedOneTimeWork(Limit limit, Optional<Recorded> recorded, Cost cost) {
+        if (limit.measure().phase() == Phase.STEADY) {
+            return Optional.empty();
         }
-    }
-
-    private static List<Coverage.Uncounted> failed(Cost cost) {
-        return cost.runs().made().stream()
-                .map(Run::coverage)
-                .flatMap(coverage -> coverage.failed().stream())
-                .distinct()
-                .toList();
+        String label = limit.measure().label();
+        List<Coverage.Uncounted> ran = UncountedReach.inWholeRuns(cost.runs());
+        if (!ran.isEmpty()) {
+            String reason = ran.get(0).className() + " could not be counted. Remove the limit, or exclude that class.";
+            return Optional.of(new Verdict.Obstacle.UnmeasuredMetric(label, false, Optional.of(reason)));
+        }
+        return recorded.filter(
+                        before -> limit.needsBaseline() && before.coverage().failed() > 0)
+                .map(before -> new Verdict.Obstacle.UnmeasuredMetric(label, true, Optional.empty()));
     }
 }

@@ -152,6 +152,8 @@ public final class Judge {
         return limits.stream()
                 .filter(limit -> cost.metrics().contains(limit.measure().id()))
                 .filter(limit -> !ComplexityLimits.lacksSizes(limit, cost))
+                .filter(limit -> ComparabilityCheck.uncountedOneTimeWork(limit, comparable, cost)
+                        .isEmpty())
                 .map(limit -> LimitChecker.check(
                         limit,
                         cost,

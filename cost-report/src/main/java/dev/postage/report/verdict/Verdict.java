@@ -106,7 +106,10 @@ public sealed interface Verdict {
 
         /** Whether part of the cost can still be compared, so that a limit broken by that part counts as broken. */
         default boolean ofAPart() {
-            return this instanceof OtherThreads || this instanceof LaterWork || this instanceof UnmeasuredMetric;
+            return this instanceof OtherThreads
+                    || this instanceof LaterWork
+                    || this instanceof UnmeasuredMetric
+                    || this instanceof LowerCoverage;
         }
 
         /**
@@ -142,7 +145,7 @@ public sealed interface Verdict {
 
             /** Why a class is not counted although nothing failed. */
             public enum Kind {
-                /** It is a hidden class that was loaded before the agent started. */
+                /** It is a hidden class that was loaded before the agent started. Only older results have this. */
                 HIDDEN,
                 /** It is excluded deliberately. */
                 EXCLUDED

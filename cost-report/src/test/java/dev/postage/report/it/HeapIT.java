@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,30 @@ final class HeapIT {
         Assumptions.assumeFalse(greatest.isEmpty(), "this release has no such option");
         assertThat(greatest).matches("[0-9]+ bytes");
         assertThat(counted("A=b", option)).contains("heap of " + greatest.replace(" bytes", "") + " to " + greatest);
+    }
+
+    @Test
+    void keepsToTheMachinesCapAndStillMatchesABaselineFromElsewhere() throws Exception {
+        assertThat(capped("-Xmx4g", "--save-baseline=main")).contains("to 1073741824 bytes");
+        assertThat(capped("-Xmx64m", "--baseline=main")).contains("to 67108864 bytes");
+    }
+
+    private String capped(String cap, String baseline) throws IOException {
+        return CommandLineRun.of(
+                        folder,
+                        Map.of("JDK_JAVA_OPTIONS", cap),
+                        console -> console.execute(
+                                "count",
+                                baseline,
+                                "--show-output",
+                                "--at=1,2",
+                                "--",
+                                "-cp",
+                                CLASSES,
+                                Heap.class.getName(),
+                                "{n}"))
+                .ends(0)
+                .err();
     }
 
     private static String plain(String option) throws IOException {

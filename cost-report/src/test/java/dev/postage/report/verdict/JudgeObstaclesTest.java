@@ -9,6 +9,7 @@ import static dev.postage.report.verdict.Judging.outcomes;
 import static dev.postage.report.verdict.LimitCheck.Outcome.UNCHECKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.UncountedCode;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
@@ -137,23 +138,57 @@ final class JudgeObstaclesTest {
     }
 
     @Test
-    void anExtraUncountedHiddenClassPreventsComparison() throws Exception {
-        Cost before = cost("raw", consumer(1, 1, 16));
-        assertThat(judge(List.of(), before)
-                        .judge(cost("raw", consumer(1, 1, 16).hidden(65)), List.of())
-                        .verdict())
-                .isEqualTo(new Verdict.NotComparable(List.of(new LowerCoverage(LowerCoverage.Kind.HIDDEN, 64, 65))));
-        assertThat(judge(List.of(), before)
-                        .judge(cost("raw", consumer(1, 1, 16).hidden(63)), List.of())
+    void hiddenClassesFromBeforeTheAgentDoNotPreventComparison() throws Exception {
+        Judge judge = judge(List.of(), cost("raw", consumer(1, 1, 16)));
+        assertThat(judge.judge(cost("raw", consumer(1, 1, 16).hidden(65)), List.of())
                         .verdict())
                 .isEqualTo(new Verdict.Pass());
     }
 
     @Test
-    void checksHiddenAndExcludedClassesSeparately() throws Exception {
-        Cost before = cost("raw", consumer(1, 1, 16).excluded("a.B"));
-        Cost now = cost("raw", consumer(1, 1, 16).hidden(65));
-        assertThat(judge(List.of(), before).judge(now, List.of()).verdict()).isInstanceOf(Verdict.NotComparable.class);
+    void anotherExcludedClassDoesNotHideABreach() throws Exception {
+        Judge judge = judge(List.of(), cost("raw", consumer(1, 1, 16)));
+        assertThat(judge.judge(cost("raw", consumer(9_000, 9, 900).excluded("a.B")), List.of())
+                        .verdict())
+                .isInstanceOf(Verdict.Breach.class);
+    }
+
+    @Test
+    void uncountedStartupCodeSpoilsOnlyLimitsOnOneTimeWork() throws Exception {
+        Cost cost = withUncounted("1 0 0");
+        Judge judge = judge(List.of(), cost);
+        assertThat(judge.judge(cost, List.of()).verdict()).isEqualTo(new Verdict.Pass());
+        assertThat(judge.judge(cost, limits("cold.instructions<=+5%")).verdict())
+                .isInstanceOf(Verdict.NotComparable.class);
+        assertThat(judge.judge(cost, limits("cold.instructions<=+5%", "blocks<=0"))
+                        .verdict())
+                .isInstanceOf(Verdict.Breach.class);
+        assertThat(judge.judge(cost("raw", consumer(1, 1, 16)), limits("cold.instructions<=+5%"))
+                        .verdict())
+                .isInstanceOf(Verdict.NotComparable.class);
+    }
+
+    @Test
+    void uncountedCodeThatNeverRunsSpoilsNothing() throws Exception {
+        Cost cost = withUncounted("0 0 0");
+        assertThat(judge(List.of(), cost)
+                        .judge(cost, limits("cold.instructions<=+5%"))
+                        .verdict())
+                .isEqualTo(new Verdict.Pass());
+    }
+
+    @Test
+    void uncountedCodeInALateMessageOrInDeferredWorkSpoilsTheSteadyCost() throws Exception {
+        for (String passes : List.of("1 1500 0", "2000 0 2000")) {
+            assertThat(Judge.withoutBaseline()
+                            .judge(withUncounted(passes), List.of())
+                            .verdict())
+                    .isInstanceOf(Verdict.NotComparable.class);
+        }
+    }
+
+    private static Cost withUncounted(String passes) throws Exception {
+        return cost("raw", consumer(1, 1, 16).failed("a.B").fingerprint(UncountedCode.PASSES, passes + " a.B"));
     }
 
     @Test

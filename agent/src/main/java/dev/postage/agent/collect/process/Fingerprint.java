@@ -3,6 +3,7 @@ package dev.postage.agent.collect.process;
 import dev.postage.agent.boot.PostageInvocations;
 import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.boot.PostageTasks;
+import dev.postage.agent.boot.PostageUncounted;
 import dev.postage.agent.counts.OptionRedactor;
 import dev.postage.agent.counts.UncountedCode;
 import dev.postage.agent.library.LibraryCheck;
@@ -61,6 +62,10 @@ public final class Fingerprint {
             entries.put(
                     UncountedCode.IN_BACKGROUND,
                     PostageInvocations.uncountedBackgroundRuns + " " + PostageInvocations.uncountedInBackground);
+        }
+        String passes = PostageUncounted.describe();
+        if (!passes.isEmpty()) {
+            entries.put(UncountedCode.PASSES, passes);
         }
         if (!libraries.warnings().isEmpty()) {
             entries.put("program.libraryWarnings", String.join(" ", libraries.warnings()));

@@ -7,6 +7,7 @@ import net.bytebuddy.jar.asm.Type;
 /** Emits the calls that record what happens during a test or listener, in a JVM that counts each separately. */
 public final class InvocationCalls {
     private static final String INVOCATIONS = "dev/postage/agent/boot/PostageInvocations";
+    private static final String UNCOUNTED = "dev/postage/agent/boot/PostageUncounted";
     private static final String DELIVERIES = "dev/postage/agent/boot/PostageDeliveries";
 
     private InvocationCalls() {}
@@ -51,6 +52,12 @@ public final class InvocationCalls {
     public static void runsUncounted(MethodVisitor mv, String name) {
         mv.visitLdcInsn(name); // name
         CounterCalls.call(mv, INVOCATIONS, "runsUncounted", "(Ljava/lang/String;)V"); // (empty)
+    }
+
+    /** Reports a call or a loop iteration of the uncounted code with this number. Needs one stack slot. */
+    public static void passesUncounted(MethodVisitor mv, int number) {
+        mv.visitLdcInsn(number); // number
+        CounterCalls.call(mv, UNCOUNTED, "passes", "(I)V"); // (empty)
     }
 
     /** Stack: exception -> exception. */

@@ -8,6 +8,7 @@ import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
 import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.runs.UncountedReach;
 import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -110,14 +111,16 @@ public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<
 
     /** Whether the cost can serve as a baseline: it is reproducible and complete. */
     private static boolean canBeBaseline(Judged judged) {
-        boolean whole = judged.cost().runs().made().stream()
-                .allMatch(run -> run.coverage().failed().isEmpty());
+        boolean whole = UncountedReach.inSteadyCost(judged.cost().runs()).isEmpty();
         return whole && !(judged.verdict() instanceof Verdict.NotExact) && !isPartial(judged.verdict());
     }
 
     /** Whether only part of the work was counted. */
     private static boolean isPartial(Verdict verdict) {
         return verdict instanceof Verdict.NotComparable not
-                && not.obstacles().stream().anyMatch(Verdict.Obstacle::ofAPart);
+                && not.obstacles().stream()
+                        // saving is how the user accepts further excluded classes
+                        .filter(obstacle -> !(obstacle instanceof Verdict.Obstacle.LowerCoverage))
+                        .anyMatch(Verdict.Obstacle::ofAPart);
     }
 }

@@ -72,7 +72,7 @@ record SuiteCounter(Checkout checkout, Commit commit, Path classCache) {
     }
 
     private Optional<SuiteAgent> agent(boolean longTimeouts) throws LaunchException {
-        return Optional.of(new SuiteAgent(AgentJar.find(), classCache, longTimeouts));
+        return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, longTimeouts));
     }
 
     private Run again(String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)

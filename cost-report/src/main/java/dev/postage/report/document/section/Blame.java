@@ -117,11 +117,11 @@ record Blame(Measured measured, Culprits culprits) {
                 .orElse(text);
     }
 
-    /** A long path keeps the methods next to the line, and the one that does the work. */
+    /** A long path keeps the methods next to the line, and the last two: the last is often a general JDK method. */
     private static Content path(String introduction, List<String> methods, boolean endsAtLine) {
         List<String> shown = methods;
         for (int cut = 1; cut < methods.size() - 1 && PlainText.width(String.join(CALLS, shown)) > PATH_WIDTH; cut++) {
-            int from = endsAtLine ? 0 : methods.size() - 1 - cut;
+            int from = endsAtLine ? 0 : Math.max(1, methods.size() - 2 - cut);
             shown = new ArrayList<>(methods);
             shown.subList(from, from + cut).clear();
             shown.add(from, "...");

@@ -2,6 +2,7 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.document.Costs;
+import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Cell;
@@ -14,6 +15,7 @@ import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -50,6 +52,10 @@ final class SelfCheckSections {
         report.measured()
                 .forEach(measured -> failure(measured)
                         .ifPresent(reason -> notes.add(measured.name() + " failed a self-check: " + reason + ".")));
+        report.measured().stream()
+                .flatMap(measured -> uncountedNote(measured).stream())
+                .distinct()
+                .forEach(notes::add);
         report.measured().forEach(measured -> madeByVmNote(measured).ifPresent(notes::add));
         String excluded = exclusionReasons(
                 report.measured().stream().map(Measured::coverage).toList(), EXCLUDED_BY_USER);
@@ -66,12 +72,29 @@ final class SelfCheckSections {
 
     /** A run with too many or too few deliveries has failed, so only the classes and the bytes are left to check. */
     private static Optional<String> failure(Measured measured) {
-        if (!measured.coverage().failed().isEmpty()) {
+        if (!measured.coverage().failed().isEmpty() && !hasCompleteSteadyCost(measured)) {
             return Optional.of("some classes could not be counted");
         }
         return measured.compared().get(1).madeByVmBytes().orElse(0) < 0
                 ? Optional.of("Postage counted more bytes than the JVM allocated")
                 : Optional.empty();
+    }
+
+    /** A result that is not exact lists no obstacles, so it does not tell. */
+    private static boolean hasCompleteSteadyCost(Measured measured) {
+        return measured.verdict() != Judgement.Word.NOT_EXACT
+                && measured.judgement().obstacles().stream()
+                        .noneMatch(Verdict.Obstacle.FailedClasses.class::isInstance);
+    }
+
+    private static Optional<String> uncountedNote(Measured measured) {
+        List<Coverage.Uncounted> failed = measured.coverage().failed();
+        return failed.stream()
+                .findFirst()
+                .filter(first -> hasCompleteSteadyCost(measured))
+                .map(first -> first.className().replaceFirst("\\(.*", "")
+                        + (failed.size() > 1 ? " and " + (failed.size() - 1) + " more" : "")
+                        + " could not be counted. Cold costs may be too low, but the cost per message is complete.");
     }
 
     private static Optional<String> madeByVmNote(Measured measured) {
@@ -171,8 +194,15 @@ final class SelfCheckSections {
                     .forEach((reason, classes) -> highest.merge(reason, classes, Math::max));
         }
         return highest.entrySet().stream()
-                .map(reason -> Numbers.whole(reason.getValue()) + ": " + reason.getKey())
+                .map(reason -> Numbers.whole(reason.getValue()) + ": " + asTyped(reason.getKey()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** The agent gives a pattern as a regular expression, and suites' baselines depend on that form. */
+    private static String asTyped(String reason) {
+        return reason.contains("\\Q")
+                ? reason.replace(".*", "*").replaceAll("\\.(?!\\\\E)", "?").replaceAll("\\\\Q(.)\\\\E", "$1")
+                : reason;
     }
 
     private static List<String> otherAgents(ReportDocument report) {

@@ -29,7 +29,7 @@ public final class UnjudgedSections {
     /** The sections in their order; those that apply to no scenario are empty. */
     public static List<Section> of(ReportDocument report) {
         List<Text> withoutBaseline = report.measured().stream()
-                .filter(measured -> measured.verdict() == Word.NO_BASELINE)
+                .filter(measured -> measured.verdict() == Word.NO_BASELINE || alsoLacksBaseline(measured))
                 .map(measured -> Text.code(measured.name()).then(": " + BaselineNotes.missing(measured)))
                 .toList();
         List<Text> failed = report.failed().stream()
@@ -57,6 +57,16 @@ public final class UnjudgedSections {
                 new Content()
                         .indented(new Content().items(report.suites().isEmpty() ? "scenario" : "failure", failed))
                         .toSection("Failed", Tone.BAD, Prominence.PROBLEM));
+    }
+
+    /** What prevents the comparison has usually prevented saving the baseline too. */
+    private static boolean alsoLacksBaseline(Measured measured) {
+        return measured.verdict() == Word.NOT_COMPARABLE
+                && !measured.comesFromTest()
+                && measured.judgement()
+                        .baseline()
+                        .filter(earlier -> earlier.steady().isEmpty())
+                        .isPresent();
     }
 
     private static Section section(
@@ -95,8 +105,10 @@ public final class UnjudgedSections {
         for (Verdict.Obstacle obstacle : measured.judgement().obstacles()) {
             List<Reason> reasons = IncomparabilityFormatter.reasons(
                     obstacle, measured.judgement().baselineName());
-            // the advice on later work is about a delivery point, which a test does not have
-            boolean withoutAdvice = measured.comesFromTest() && obstacle instanceof Verdict.Obstacle.LaterWork;
+            // a test has neither a delivery point nor --exclude
+            boolean withoutAdvice = measured.comesFromTest()
+                    && (obstacle instanceof Verdict.Obstacle.LaterWork
+                            || obstacle instanceof Verdict.Obstacle.FailedClasses);
             for (Reason reason : withoutAdvice ? reasons.subList(0, 1) : reasons) {
                 if (reason.details().isEmpty()) {
                     content.paragraph(reason.sentence());

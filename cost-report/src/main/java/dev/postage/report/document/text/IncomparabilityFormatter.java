@@ -1,7 +1,9 @@
 package dev.postage.report.document.text;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Unit;
@@ -51,17 +53,21 @@ public final class IncomparabilityFormatter {
                     : conditions(other.differences(), baseline);
         }
         if (obstacle instanceof Obstacle.FailedClasses failed) {
-            return List.of(new Reason(
-                    PlainText.counted(failed.classes().size(), "class")
-                            + " could not be instrumented, so the counts are a lower bound:",
-                    failed.classes().stream()
-                            .map(each -> each.className() + ": " + each.reason())
-                            .toList()));
+            return List.of(
+                    new Reason(
+                            PlainText.counted(failed.classes().size(), "class")
+                                    + " could not be instrumented, so the counts are a lower bound:",
+                            failed.classes().stream()
+                                    .map(each -> each.className() + ": " + each.reason())
+                                    .toList()),
+                    reason("To get a verdict, remove the cause, for example by splitting a large method, or leave the"
+                            + " class out with --exclude."));
         }
         if (obstacle instanceof Obstacle.LowerCoverage lower) {
             String what = lower.kind() == Obstacle.LowerCoverage.Kind.HIDDEN ? "hidden class" : "excluded class";
             return List.of(reason(PlainText.counted(lower.now(), what) + " ran uncounted, compared with "
-                    + Numbers.whole(lower.before()) + " when baseline " + baseline + " was recorded"));
+                    + Numbers.whole(lower.before()) + " when baseline " + baseline + " was recorded."
+                    + " Work may have moved there. If that is intended, save the baseline again."));
         }
         if (obstacle instanceof Obstacle.OtherUnit other) {
             return List.of(reason("Limits are in " + Unit.INSTRUCTIONS.label() + ", but this run counted "
@@ -90,6 +96,15 @@ public final class IncomparabilityFormatter {
                         + MetricId.parse(unmeasured.metric())
                                 .map(MetricId::displayName)
                                 .orElse(unmeasured.metric()) + " cannot be checked. " + ComplexityLimits.NEEDS_SIZES));
+            }
+            Optional<Measure> oneTime =
+                    Measure.labelled(unmeasured.metric()).filter(measure -> measure.phase() != Phase.STEADY);
+            if (oneTime.isPresent()) {
+                return List.of(reason("The limit on " + oneTime.get().displayName() + " cannot be checked. "
+                        + unmeasured
+                                .reason()
+                                .orElse("Baseline " + baseline
+                                        + " lacks code that could not be counted, so save it again.")));
             }
             return List.of(reason(
                     unmeasured.inBaseline()

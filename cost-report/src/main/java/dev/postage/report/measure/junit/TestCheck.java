@@ -6,6 +6,7 @@ import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.runner.ResultCache;
+import dev.postage.report.runs.UncountedReach;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -135,6 +136,7 @@ public record TestCheck(BaselinePolicy policy, Meter meter, ResultCache cache) {
                         inputs.settings().isEmpty() ? "" : cache.salt(),
                         policy.settings(entry),
                         coverage.failed(),
+                        UncountedReach.inSteadyCost(shared.runs()),
                         // without an entry of its own, the test may be compared with one of these
                         entry.isPresent() ? entry.get().recorded() : obsolete)
                 .map(String::valueOf)

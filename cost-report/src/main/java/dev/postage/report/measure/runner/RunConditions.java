@@ -3,6 +3,7 @@ package dev.postage.report.measure.runner;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.HeapCap;
 import dev.postage.report.launch.JvmCommands;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
@@ -102,7 +103,8 @@ final class RunConditions {
         entries.putAll(inherited.entries(run.fingerprint()));
         String flags = run.fingerprint().entries().get(FLAGS);
         if (flags != null) {
-            String own = JvmCommands.withoutTuning(inherited.removedFromFlags(flags));
+            InheritedOptions cap = new InheritedOptions(HeapCap.ofMeasured(plan, filled, jvm.environment()));
+            String own = JvmCommands.withoutTuning(cap.removedFromFlags(inherited.removedFromFlags(flags)));
             String same = base.map(jdk -> jdk.withoutPaths(own)).orElse(own);
             entries.put(FLAGS, shortened(unfilled(same, plan.program().words(), filled.words())));
         }

@@ -3,6 +3,7 @@ package dev.postage.report.measure.runner;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.FailureReason;
+import dev.postage.report.launch.HeapCap;
 import dev.postage.report.launch.InputHint;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.JvmCommands;
@@ -247,7 +248,9 @@ public final class ScenarioRunner {
                 Stream.concat(order.options().stream(), further.stream()).toList();
         String agent = new AgentArguments(jvm.agent(), forAgent(order.plan()), own, jdk)
                 .flag(order.deliveries(), order.realDate(), options);
-        return JvmCommands.measured(jvm, order.plan(), order.program(), jdk.options(order.program()), agent);
+        Program capped =
+                order.program().withOptions(HeapCap.ofMeasured(order.plan(), order.program(), jvm.environment()));
+        return JvmCommands.measured(jvm, order.plan(), order.program(), jdk.options(capped), agent);
     }
 
     private static ScenarioPlan forAgent(ScenarioPlan plan) {

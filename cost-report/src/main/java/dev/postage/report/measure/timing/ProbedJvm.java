@@ -1,5 +1,6 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.launch.AgentPath;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;
@@ -36,13 +37,13 @@ final class ProbedJvm implements Stopwatch {
         this.listener = listener;
         this.totals = runner.folder().resolve("usage");
         Path jar = runner.folder().resolve("probe.jar");
-        // a program on the module path may not require the module that the probe reads from
-        this.options = List.of("--add-modules=jdk.management", "-javaagent:" + jar + "=" + totals);
         try {
             writeProbe(jar);
         } catch (IOException e) {
             throw new LaunchException("the file " + jar + " cannot be written: " + e.getMessage());
         }
+        // a program on the module path may not require the module that the probe reads from
+        this.options = List.of("--add-modules=jdk.management", "-javaagent:" + AgentPath.loadable(jar) + "=" + totals);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.timing;
 
+import dev.postage.report.launch.AgentPath;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainRunner;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ public sealed interface Sampler {
         if (file.isEmpty()) {
             return new FlightRecorder("because async-profiler has no library for " + library.platform());
         }
-        AsyncProfiler profiler = new AsyncProfiler(file.get());
+        AsyncProfiler profiler = new AsyncProfiler(AgentPath.loadable(file.get()));
         Optional<String> failure = profiler.startFailure(event, runner);
         return failure.isEmpty()
                 ? profiler
