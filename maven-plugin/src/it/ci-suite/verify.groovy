@@ -10,6 +10,7 @@ assert new File(basedir, 'shop/target/jacoco.exec').length() > 0
 assert !text('subset.log').contains('TillTest')
 assert text('till/baselines/main.tests').contains('shop.TillTest.adds')
 assert text('till/baselines/main.tests').contains('shop.EmptyTest.idles')
+assert text('till/baselines/main.tests').contains('shop.Unused')
 
 assert text('check.log').contains('A test costs more than its limit')
 assert text('check.log').contains("To save the baseline again, run 'mvn postage:save-test-baseline'.")

@@ -6,6 +6,7 @@
   <properties><till.sources>java</till.sources><forkCount>2</forkCount></properties>
   <build>
     <directory>Ann's target, too</directory>
+    <outputDirectory>${project.build.directory}/code</outputDirectory>
     <sourceDirectory>src/main/${till.sources}</sourceDirectory>
     <plugins>
       <plugin>

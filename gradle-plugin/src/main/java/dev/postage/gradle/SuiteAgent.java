@@ -27,6 +27,7 @@ final class SuiteAgent implements CommandLineArgumentProvider {
     private final Provider<Directory> classCache;
     private final Provider<String> options;
     private final String stackSize;
+    private final TestFolders folders;
 
     private SuiteAgent(Test test, Provider<String> options) {
         this.jarCache = PostagePlugin.cacheDirectory(test.getProject());
@@ -34,6 +35,7 @@ final class SuiteAgent implements CommandLineArgumentProvider {
         this.counts = PostagePlugin.results(test);
         this.classCache = test.getProject().getLayout().getBuildDirectory().dir("tmp/postage/" + test.getName());
         this.options = options;
+        this.folders = new TestFolders(test);
         this.stackSize = StackSize.option(String.valueOf(test.getJvmArgs()));
     }
 
@@ -53,6 +55,8 @@ final class SuiteAgent implements CommandLineArgumentProvider {
     static void attach(Test test, Provider<String> options) {
         SuiteAgent agent = new SuiteAgent(test, options);
         test.getJvmArgumentProviders().add(agent);
+        // not in doFirst, because the folder is emptied after that
+        test.doLast("Describe the build for Postage", agent.new Describe());
         test.doFirst("Prepare Postage's agent", agent.new Prepare());
     }
 
@@ -78,6 +82,17 @@ final class SuiteAgent implements CommandLineArgumentProvider {
 
     private static Path path(Directory directory) {
         return directory.getAsFile().toPath();
+    }
+
+    private final class Describe implements Action<Task> {
+        @Override
+        public void execute(Task task) {
+            try {
+                folders.describe((Test) task).writeTo(new CountsFolder(path(counts.get())));
+            } catch (PostageException e) {
+                throw PostageTask.failure(e);
+            }
+        }
     }
 
     private final class Prepare implements Action<Task> {

@@ -179,15 +179,18 @@ final class PostagePluginIT {
                 folder.resolve("till/build.gradle"),
                 """
                 layout.buildDirectory = file('build, too')
+                sourceSets { extra }
+                dependencies { testImplementation sourceSets.extra.output }
                 apply plugin: 'jacoco'
                 dependencies { jacocoAgent %s }
                 test.jacoco.destinationFile = file('test.exec')
                 """.formatted(GradleBuild.jars("org.jacoco.agent")),
                 StandardOpenOption.APPEND);
         writePlainTest();
+        gradle.write("till/src/extra/java/Unused.java", "class Unused {}");
         assertThat(gradle.passes("postageSaveTestBaseline", "-Ppostage.strict"))
                 .contains("Nothing to do: no tests ran in [:shop:test]");
-        assertThat(folder.resolve("till/baselines/main.tests")).content().contains("TillTest.adds", "jacoco");
+        assertThat(folder.resolve("till/baselines/main.tests")).content().contains("TillTest.adds", "jacoco", "Unused");
         assertThat(folder.resolve("till/test.exec")).isNotEmptyFile();
         assertThat(gradle.passes("clean", ":till:check", "-Ppostage.countTests"))
                 .contains(":till:test FROM-CACHE", ":till:postageCheckTests", "(exit code 0)");

@@ -41,6 +41,7 @@ public final class PrepareAgentMojo extends PostageMojo {
         if (context().put(PREPARED, true) == null) {
             agent.counts().clear();
         }
+        new ModuleFolders(project()).describe().writeTo(counts());
         for (TestPlugin plugin : TestPlugin.values()) {
             plugin.obstacle(session(), project()).ifPresent(why -> getLog().warn("Tests will not be counted. " + why));
             if (plugin.canAttach(session(), project())) {

@@ -36,6 +36,10 @@ abstract class SuiteMojo extends PostageMojo {
             getLog().info("Nothing to do: no tests ran in this module");
             return;
         }
+        if (PrepareAgentMojo.ranBefore(this)) {
+            // plugins may have added resource folders since then
+            new ModuleFolders(project()).describe().writeTo(counts());
+        }
         SuiteOptions options = new SuiteOptions(
                 project().getBasedir().toPath(),
                 Optional.ofNullable(baseline),

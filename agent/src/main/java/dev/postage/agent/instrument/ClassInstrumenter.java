@@ -300,7 +300,7 @@ public final class ClassInstrumenter {
             if (scan.deliveries().countsBenchmark()) {
                 if (Jmh.isStub(scan.context().className(), name)) {
                     return new BenchmarkStubVisitor(
-                            next, name, scan.deliveries().deliversBatches());
+                            next, name, scan.deliveries().deliversBatches(), facts.nanoTimeCalls);
                 }
                 if (Jmh.isBlackhole(scan.context().className(), name)) {
                     return new MutingMethodVisitor(next, CounterCalls.COUNTERS);

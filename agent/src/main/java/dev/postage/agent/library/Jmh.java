@@ -36,7 +36,12 @@ public final class Jmh implements Library {
         return className.endsWith("_jmhTest") && method.endsWith(STUB);
     }
 
-    /** Whether an instruction in a stub calls its benchmark, rather than a method that sets up or tears down an invocation. */
+    /** Whether an instruction reads the clock with which a stub times its benchmark. */
+    public static boolean readsClock(String owner, String method) {
+        return method.equals("nanoTime") && owner.equals("java/lang/System");
+    }
+
+    /** Whether an instruction in a stub calls its benchmark, or a set-up or tear-down method of the same name. */
     public static boolean callsBenchmark(String stub, String owner, String method) {
         return owner.endsWith("_jmhType") && stub.equals(method.concat(STUB));
     }

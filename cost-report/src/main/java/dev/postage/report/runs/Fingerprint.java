@@ -182,6 +182,10 @@ public record Fingerprint(SortedMap<String, String> entries) {
             if (before.isPresent() && now.isPresent() && Redaction.match(name, before.get(), now.get())) {
                 return false;
             }
+            // older baselines of benchmarks lack the stack size of @Fork, which changes no count
+            if (name.equals(FLAGS) && before.equals(now.map(flags -> flags.replaceAll(" -Xss[0-9]+k", "")))) {
+                return false;
+            }
             boolean both = before.isPresent() && (now.isPresent() || name.startsWith(INPUT));
             return (both || name.equals(INSIDE)) && !name.startsWith(PROGRAM) && !name.equals(AGENT_VERSION);
         }

@@ -29,6 +29,24 @@ final class BenchmarksIT {
     @TempDir
     private Path folder;
 
+    @ParameterizedTest
+    @ValueSource(strings = {JmhProject.OLDEST, JmhProject.NEWEST})
+    void tellsABenchmarkFromFixturesOfTheSameName(String release) throws Exception {
+        JmhProject project = new JmhProject(folder, release);
+        project.compile("""
+                static Object kept;
+                @State(Scope.Thread) public static class Shelf {
+                    @TearDown(Level.Invocation) public void fill() { kept = new int[50][4]; }
+                }
+                @Setup(Level.Invocation) public void fill() { kept = new int[9][4]; }
+                @Benchmark public Object fill(Shelf shelf) { return new int[4]; }
+                """, "");
+
+        project.run("count --json out.json").ends(0);
+
+        assertThat(rows(project)).containsExactly("shop.Bench#fill: 1000 operations, 1.0 objects, 32.0 bytes");
+    }
+
     @Test
     void checksABaselineInOneJvmAndNamesTheLineThatGrew() throws Exception {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);

@@ -2,6 +2,7 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.launch.TestedJava;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +98,52 @@ final class CompareBenchmarksIT {
                         "bench.TillBench#breaks was not checked",
                         "closed")
                 .doesNotContain("idles");
+    }
+
+    @Test
+    void runsBothSidesOnTheNewerToolchain() throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        String script = """
+                plugins { id 'java' }
+                repositories { mavenLocal(); mavenCentral() }
+                java.toolchain.languageVersion = JavaLanguageVersion.of(%d)
+                sourceSets { main.java.srcDir 'core/src/main/java'; speed }
+                dependencies {
+                    speedImplementation sourceSets.main.output, 'org.openjdk.jmh:jmh-core:%2$s'
+                    speedAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:%2$s'
+                }
+                """;
+        shop.write("gradle.properties", "org.gradle.java.installations.paths=" + TestedJava.home(21));
+        shop.write("build.gradle", script.formatted(21, JmhProject.NEWEST));
+        shop.write("src/speed/java/bench/TillBench.java", """
+                package bench;
+                public class TillBench { @org.openjdk.jmh.annotations.Benchmark public void adds() { core.Till.add(); } }
+                """);
+        shop.till("core", 10);
+        shop.commit();
+        shop.write("build.gradle", script.formatted(17, JmhProject.NEWEST));
+        shop.till("core", 11);
+
+        assertThat(shop.compareIn(".").ends(3).out()).contains("11 objects instead of 10", "Both ran on Java 21");
+    }
+
+    @Test
+    void failsIfABenchmarkOverflowsTheStackOnBothSides() throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.write(
+                "pom.xml",
+                POM.formatted(
+                        "shop",
+                        "<dependencies>"
+                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)
+                                + "</dependencies>"));
+        String source = JmhProject.source("@Benchmark public int deep() { return 1 + deep(); }");
+        shop.write("src/main/java/shop/Base.java", "package shop; public class Base {}");
+        shop.write("src/main/java/shop/Bench.java", source);
+        shop.commit();
+        shop.write("src/main/java/shop/Bench.java", source.replace("1 +", "2 +"));
+
+        assertThat(shop.compareIn(".").ends(1).out()).contains("StackOverflowError", "also fails with");
     }
 
     @Test

@@ -43,6 +43,31 @@ final class CompareGradleIT {
         shop.test("tool", "test", "TillTest", "Till.add();");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gradle", "\"$OLDEST_GRADLE_HOME/bin/gradle\""})
+    void asksTheBuildForItsFolders(String gradle) throws Exception {
+        shop.write("gradlew", "exec " + gradle + " \"$@\"");
+        shop.write("tool/build.gradle", """
+                sourceSets { testkit; variant; admin }
+                sourceSets.test.java.destinationDirectory = file('compiled/checks')
+                jar { from sourceSets.testkit.output }
+                dependencies { testImplementation sourceSets.testkit.output, sourceSets.variant.output }
+                """);
+        shop.write(
+                "tool/src/variant/java/tool/Till.java",
+                "package tool; public class Till { public static void add() {} }");
+        shop.write("tool/src/testkit/java/Kit.java", "class Kit { int size() { return 1; } }");
+        shop.write("tool/src/admin/java/Admin.java", "class Admin {}");
+        shop.commit();
+        shop.write("tool/src/testkit/java/Kit.java", "class Kit { int size() { return 2; } }");
+        shop.write("tool/src/admin/java/Admin.java", "class Admin { int users; }");
+        shop.test("tool", "test", "TillTest", "for (int i = 0; i < 100_000; i++) Till.add();");
+
+        assertThat(shop.compareIn(".").out())
+                .contains("Kit.size", "tool/src/admin/java")
+                .doesNotContain("exit code 3", "Till.add(");
+    }
+
     @Test
     void skipsUnreachedProjectsAndOutlivesACrash() throws Exception {
         shop.write("tool/src/main/java/Broken.java", "does not compile");

@@ -62,6 +62,16 @@ final class CompareMavenIT {
     }
 
     @Test
+    void asksTheBuildForItsFolders() throws Exception {
+        shop.write("pom.xml", PARENT.replace("<build>", "<build><outputDirectory>compiled/code</outputDirectory>"));
+        shop.write("tool/src/main/java/Kit.java", "class Kit { int size() { return 1; } }");
+        shop.commit();
+        shop.write("tool/src/main/java/Kit.java", "class Kit { int size() { return 2; } }");
+
+        assertThat(shop.compareIn(".").ends(0).out()).contains("Kit.size");
+    }
+
+    @Test
     void buildsEachSideOnceAndOnlyAsFarAsTheReachedTestsNeed() throws Exception {
         plugins(
                 "core",

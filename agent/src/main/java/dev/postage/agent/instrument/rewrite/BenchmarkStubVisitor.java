@@ -15,12 +15,18 @@ public final class BenchmarkStubVisitor extends MethodVisitor {
 
     private final String stub;
     private final boolean batches;
+    private final int clockReads;
+    private int clockReadsSoFar;
 
-    /** @param batches whether a delivery is a call of the stub, rather than of the benchmark */
-    public BenchmarkStubVisitor(MethodVisitor next, String stub, boolean batches) {
+    /**
+     * @param batches whether a delivery is a call of the stub, rather than of the benchmark
+     * @param clockReads how many of the stub's instructions {@linkplain Jmh#readsClock read the clock}
+     */
+    public BenchmarkStubVisitor(MethodVisitor next, String stub, boolean batches, int clockReads) {
         super(Opcodes.ASM9, next);
         this.stub = stub;
         this.batches = batches;
+        this.clockReads = clockReads;
     }
 
     @Override
@@ -33,7 +39,11 @@ public final class BenchmarkStubVisitor extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        if (!Jmh.callsBenchmark(stub, owner, name)) {
+        if (Jmh.readsClock(owner, name)) {
+            clockReadsSoFar++;
+        }
+        // the innermost pair of readings encloses the benchmark, but not its set-up and tear-down
+        if (2 * clockReadsSoFar != clockReads || !Jmh.callsBenchmark(stub, owner, name)) {
             mv.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
             return;
         }

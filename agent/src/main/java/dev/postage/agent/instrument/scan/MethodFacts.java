@@ -28,6 +28,9 @@ public final class MethodFacts {
     /** Whether it calls anything. */
     public boolean calling;
 
+    /** How many of its instructions call {@code System.nanoTime}. */
+    public int nanoTimeCalls;
+
     /** Whether it creates an object. */
     public boolean creating;
 

@@ -3,6 +3,7 @@ package dev.postage.agent.instrument.scan;
 import dev.postage.agent.instrument.classfile.OffsetIntMap;
 import dev.postage.agent.instrument.classfile.OffsetReader;
 import dev.postage.agent.instrument.classfile.ThrowingInstructions;
+import dev.postage.agent.library.Jmh;
 import dev.postage.agent.library.Libraries;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -194,6 +195,9 @@ public final class MethodScanner extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+        if (Jmh.readsClock(owner, name)) {
+            facts.nanoTimeCalls++;
+        }
         if (constructor.isPresent() && opcode == Opcodes.INVOKESPECIAL && name.equals("<init>")) {
             constructor.get().called(owner);
         }

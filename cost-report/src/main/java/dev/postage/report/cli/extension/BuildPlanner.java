@@ -103,6 +103,7 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     @Override
     public void afterSessionEnd(MavenSession session) {
         for (MavenProject module : session.getProjects()) {
+            new ModuleReporter(module).reportModel();
             BuildSummary summary = session.getResult().getBuildSummary(module);
             if (summary instanceof BuildFailure) {
                 String reason =

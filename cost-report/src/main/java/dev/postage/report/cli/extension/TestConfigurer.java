@@ -21,6 +21,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         MavenProject module = event.getProject();
         Parameters parameters = new Parameters(event.getMojo());
         try {
+            new ModuleReporter(module).reportExecution(execution, parameters);
             if (execution.getArtifactId().matches("maven-(surefire|failsafe)-plugin")) {
                 reportClassPath(module);
                 configureTests(module, execution, parameters);

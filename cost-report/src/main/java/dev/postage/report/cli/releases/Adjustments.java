@@ -28,8 +28,7 @@ public record Adjustments(
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (!newerJava.isEmpty()) {
-            notes.add("The two sides test on different JDKs. Both ran on Java " + PlainText.enumerated(newerJava)
-                    + ", so the effect of the JDK was not checked.");
+            notes.add(bothRanOn(newerJava));
         } else if (!oldJava.isEmpty()) {
             notes.add("Tests for Java " + PlainText.enumerated(oldJava) + " ran on Java "
                     + Runtime.version().feature() + ", because the agent needs Java 17 or newer.");
@@ -39,6 +38,12 @@ public record Adjustments(
                     + ".");
         }
         return notes;
+    }
+
+    /** The note for a change of JDK, with the versions of Java that were used. */
+    public static String bothRanOn(List<String> versions) {
+        return "The two sides test on different JDKs. Both ran on Java " + PlainText.enumerated(versions)
+                + ", so the effect of the JDK was not checked.";
     }
 
     /** How to count the tests that the build has but did not run. */

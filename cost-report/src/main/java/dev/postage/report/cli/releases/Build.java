@@ -137,7 +137,8 @@ public final class Build {
     private boolean isMaven() throws LaunchException {
         Path pom = folder().resolve("pom.xml");
         boolean onlyDependencies = XmlFile.root(pom)
-                .filter(project -> Stream.of("build", "parent", "modules", "properties")
+                .filter(project -> !MavenTool.discoversSubprojects(project))
+                .filter(project -> Stream.of("build", "parent", "modules", "subprojects", "properties")
                         .allMatch(name -> XmlFile.child(project, name).isEmpty()))
                 .isPresent();
         return Files.isRegularFile(pom) && !(onlyDependencies && Files.isDirectory(folder().resolve("gradle/wrapper")));

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code output}, {@code tests}, {@code classpath}, {@code benchmarks}, {@code declared}, {@code selected}: the {@link BuiltModule}
+ *   <li>{@code jdk}, {@code uncompiled} and the keys of {@code BuildLayout}: further folders of that module
  *   <li>{@code unreached}, {@code counts}, {@code broken}, {@code crashed}: the {@link BuildResult}
  *   <li>{@code reports}, a folder of Surefire's reports, or {@code outcome}, with a test's class, name, status and message
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
@@ -53,6 +54,13 @@ record BuildExchange(Path folder) {
 
         List<String> values(String key) {
             return withKey(key).map(Fact::value).distinct().toList();
+        }
+
+        List<Path> paths(String key) {
+            return withKey(key)
+                    .map(fact -> fact.module().resolve(fact.value()).normalize())
+                    .distinct()
+                    .toList();
         }
 
         boolean has(String key) {

@@ -5,7 +5,10 @@ import dev.postage.report.cli.releases.BuildExchange.Facts;
 import dev.postage.report.cli.releases.BuildResult.Failure;
 import dev.postage.report.cli.releases.BuildResult.Outcome;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.JavaHome;
+import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
+import dev.postage.report.measure.suite.BuildLayout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -75,13 +79,24 @@ record BuildReader(
                 name(place),
                 place,
                 Path.of(own.values("output").get(0)),
-                own.values("tests").stream().map(Path::of).toList(),
+                BuildLayout.reported(own::paths),
+                own.paths("uncompiled"),
+                own.paths("jdk").stream()
+                        .flatMap(BuildReader::supportedJdk)
+                        .max(Comparator.comparingInt(JavaHome::feature)),
+                own.paths("tests"),
                 own.values("classpath").stream().map(jars::get).toList(),
-                own.values(own.has("benchmarks") ? "benchmarks" : "classpath").stream()
-                        .map(Path::of)
-                        .toList(),
+                own.paths(own.has("benchmarks") ? "benchmarks" : "classpath"),
                 Set.copyOf(own.values("declared")),
                 own.has("selected"));
+    }
+
+    private static Stream<JavaHome> supportedJdk(Path home) {
+        try {
+            return Stream.of(JavaHome.choose(Optional.of(home), Map.of()));
+        } catch (LaunchException unsupported) {
+            return Stream.empty();
+        }
     }
 
     /** The name of a test may include its arguments. */

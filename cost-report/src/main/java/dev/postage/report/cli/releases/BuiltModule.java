@@ -1,7 +1,10 @@
 package dev.postage.report.cli.releases;
 
+import dev.postage.report.launch.JavaHome;
+import dev.postage.report.measure.suite.BuildLayout;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -10,6 +13,9 @@ import java.util.Set;
  * @param name its path from the user's folder; empty for that folder
  * @param folder where it is, and where its tests run
  * @param output where the build writes, such as {@code target}
+ * @param layout its class folders and test resources
+ * @param uncompiled the source folders of main code that this run of the build had no need to compile
+ * @param jdk the newest that compiles or tests it; empty if Postage can measure on none of them
  * @param testClasses folders of compiled tests
  * @param classPath the folders and jars that its tests run with
  * @param benchmarkClassPath the same for its JMH benchmarks, if it has any
@@ -20,6 +26,9 @@ public record BuiltModule(
         String name,
         Path folder,
         Path output,
+        BuildLayout layout,
+        List<Path> uncompiled,
+        Optional<JavaHome> jdk,
         List<Path> testClasses,
         List<Jar> classPath,
         List<Path> benchmarkClassPath,

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public final class ChangedModules {
     private static final Pattern SOURCE = Pattern.compile("(?:(.*?)/)??src/.*", Pattern.DOTALL);
     private static final Pattern MAIN_CODE =
-            Pattern.compile("((?:(?!src/)[^/]+/)*[^/]+)/src/main/.*\\.(java|kt|groovy|scala)");
+            Pattern.compile("((?:(?!src/)[^/]+/)*[^/]+)/src/(?:main|\\w+Main)/.*\\.(java|kt|groovy|scala)");
     private static final Pattern PROSE = Pattern.compile(".*\\.(md|adoc|rst)|\\.github/.*");
 
     private ChangedModules() {}

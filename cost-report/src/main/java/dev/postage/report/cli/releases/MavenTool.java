@@ -28,8 +28,8 @@ import org.w3c.dom.Element;
  */
 record MavenTool(Maven maven, Path root, Cleanup cleanup) implements BuildTool {
     /** Named as text, because only Maven can load them. */
-    private static final List<String> EXTENSION =
-            List.of("BuildPlanner", "CountedJvm", "Exchange", "Parameters", "Reactor", "TestConfigurer");
+    private static final List<String> EXTENSION = List.of(
+            "BuildPlanner", "CountedJvm", "Exchange", "ModuleReporter", "Parameters", "Reactor", "TestConfigurer");
 
     private static final Pattern CRASH =
             Pattern.compile("forked VM terminated|error in the forked process|timeout (or other error )?in the fork");
@@ -41,17 +41,30 @@ record MavenTool(Maven maven, Path root, Cleanup cleanup) implements BuildTool {
                 .orElseGet(() -> Maven.installed(System.getenv(), folder));
         Path root = folder;
         for (Path above = folder.getParent(); above.startsWith(checkout); above = above.getParent()) {
-            root = hasModule(above, root) ? above : root;
+            root = mayHaveModule(above, root) ? above : root;
         }
         return new MavenTool(maven, root, cleanup);
     }
 
-    private static boolean hasModule(Path parent, Path module) {
-        return XmlFile.root(parent.resolve("pom.xml")).stream()
-                .flatMap(pom -> Stream.of("module", "subproject").map(pom::getElementsByTagName))
-                .flatMap(nodes -> IntStream.range(0, nodes.getLength()).mapToObj(nodes::item))
-                .map(node -> node.getTextContent().strip().replaceAll("^\\./|/(pom\\.xml)?$", ""))
-                .anyMatch(parent.relativize(module).toString().replace(File.separatorChar, '/')::equals);
+    /** Only chooses where Maven starts. Maven then reports whether the module is part of that build. */
+    static boolean mayHaveModule(Path parent, Path module) {
+        Optional<Element> pom = XmlFile.root(parent.resolve("pom.xml"));
+        String path = parent.relativize(module).toString().replace(File.separatorChar, '/');
+        return (parent.equals(module.getParent())
+                        && pom.filter(MavenTool::discoversSubprojects).isPresent())
+                || pom.stream()
+                        .flatMap(project -> Stream.of("module", "subproject").map(project::getElementsByTagName))
+                        .flatMap(nodes -> IntStream.range(0, nodes.getLength()).mapToObj(nodes::item))
+                        .map(node -> node.getTextContent().strip().replaceAll("^\\./|/([^/]+\\.xml)?$", ""))
+                        .anyMatch(name -> name.equals(path) || name.contains("${"));
+    }
+
+    /** From model 4.1.0 on, an aggregator that lists no subprojects has one in each subfolder with a POM. */
+    static boolean discoversSubprojects(Element pom) {
+        return XmlFile.text(pom, "packaging").equals(Optional.of("pom"))
+                && !XmlFile.text(pom, "modelVersion").equals(Optional.of("4.0.0"))
+                && Stream.of("modules", "subprojects")
+                        .allMatch(list -> XmlFile.text(pom, list).orElse("").isEmpty());
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,10 @@ import java.util.stream.Stream;
 final class BenchmarkComparison {
     /** Lines take two more JVMs each, and one regression tends to fail many cases. The others still name their methods. */
     private static final int MAX_WITH_LINES = 10;
+
+    /** These failures may be due to how Postage ran the benchmark, so failing on both sides does not excuse them. */
+    private static final Pattern WRONG_JVM =
+            Pattern.compile("(UnsupportedClassVersion|StackOverflow|OutOfMemory)Error|but counted");
 
     /** Makes one side's files the current ones. */
     @FunctionalInterface
@@ -81,7 +86,7 @@ final class BenchmarkComparison {
     }
 
     /**
-     * Measures both sides, and ends with the later one. A case that cannot be measured on either side only gets a note.
+     * Measures both sides, and ends with the later one. A case that is broken on both sides only gets a note.
      *
      * @param packages those whose lines are charged; empty for the program's own
      */
@@ -119,6 +124,13 @@ final class BenchmarkComparison {
     private boolean isReported(ScenarioResult result) {
         String name = result.scenario();
         if (failedEarlier.containsKey(name)) {
+            if (result instanceof Failed failed
+                    && WRONG_JVM.matcher(failed.reason()).find()) {
+                notes.add(name + " also fails with " + before.name() + ", possibly because of how Postage runs it."
+                        + " Choose its JDK with --java, set -Xss or -Xmx in its @Fork,"
+                        + " or list only the other benchmarks in postage.yaml.");
+                return true;
+            }
             notes.add(
                     name + " was not checked, because it fails with " + before.name() + ": " + failedEarlier.get(name));
             return result instanceof Judged;

@@ -8,7 +8,9 @@ import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.TestSelection;
 import dev.postage.report.cli.releases.WorkingCopy;
 import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A temporary checkout that holds one commit at a time. All commits get the same folder, so that not even its name differs. The
@@ -54,14 +57,20 @@ final class Checkout {
         build.limitTo(repository.changedFiles(base.hash(), now.hash()));
     }
 
-    /** The folders with changed code that the build of {@code now} does not know, such as an included build's. */
+    /** The folders with changed code that the build of {@code now} leaves out, such as an included build's. */
     List<String> changedElsewhere(Commit base, Commit now) throws LaunchException, IOException, InterruptedException {
         switchTo(now);
-        return ChangedModules.withMainCode(repository.changedFiles(base.hash(), now.hash())).stream()
+        List<String> files = repository.changedFiles(base.hash(), now.hash());
+        Stream<String> uncompiled = builds.get(now).modules().stream()
+                .flatMap(module -> module.uncompiled().stream())
+                .filter(folder -> folder.startsWith(root))
+                .map(folder -> root.relativize(folder).toString().replace(File.separatorChar, '/'))
+                .filter(folder -> files.stream().anyMatch(file -> file.startsWith(folder + "/")));
+        Stream<String> unknown = ChangedModules.withMainCode(files).stream()
                 .filter(folder -> Files.isDirectory(root.resolve(folder)))
                 .filter(folder -> builds.get(now).modules().stream()
-                        .noneMatch(module -> module.folder().equals(root.resolve(folder))))
-                .toList();
+                        .noneMatch(module -> module.folder().equals(root.resolve(folder))));
+        return Stream.concat(unknown, uncompiled).distinct().toList();
     }
 
     /** From now on, skips no module. */
@@ -146,6 +155,16 @@ final class Checkout {
                                 module -> module.classPath().stream()
                                         .filter(jar -> !jar.file().startsWith(root))
                                         .toList())));
+    }
+
+    /** The JDKs of a module in the commits built so far. */
+    List<JavaHome> jdks(String module) {
+        return commits.stream()
+                .flatMap(commit -> Stream.ofNullable(builds.get(commit)))
+                .flatMap(result -> result.modules().stream())
+                .filter(built -> built.name().equals(module))
+                .flatMap(built -> built.jdk().stream())
+                .toList();
     }
 
     /** See {@link Build#movedToNewerJdk}. */

@@ -102,7 +102,7 @@ final class CommitComparison {
         for (String limit : options.limits()) {
             limits.add(ScopedLimit.parse(limit));
         }
-        ProjectScenarios scenarios = new ProjectScenarios(base.name(), meter, limits);
+        ProjectScenarios scenarios = new ProjectScenarios(base.name(), meter, checkout::jdks, limits);
         ProjectTests tests = new ProjectTests(base.name(), folder.resolve("tests"));
         scenarios.measureBase(checkout.build(base));
         tests.measureBase(checkout, base);

@@ -63,7 +63,8 @@ record ModuleBenchmarks(Optional<ScenarioSelection> selection, Map<String, Strin
 
     private static List<Path> ownEntries(BuiltModule module) {
         return module.benchmarkClassPath().stream()
-                .filter(entry -> entry.startsWith(module.output()))
+                .filter(entry -> entry.startsWith(module.output())
+                        || module.layout().classFolders().contains(entry))
                 .toList();
     }
 

@@ -51,11 +51,11 @@ final class ProjectBenchmarks {
                                         .reachedSince(earlier(before, module))
                                         .isEmpty()));
         Map<String, ReportDocument> reports = new LinkedHashMap<>();
-        for (Map.Entry<String, ModuleBenchmarks> module : after.entrySet()) {
-            List<ScenarioResult> results =
-                    results(meter, module.getKey(), earlier(before, module.getKey()), module.getValue(), all);
+        for (BuiltModule module : checkout.build(now)) {
+            String label = module.label("benchmarks");
+            List<ScenarioResult> results = results(meter, module, earlier(before, label), after.get(label), all);
             if (!results.isEmpty()) {
-                reports.put(module.getKey(), ReportDocument.of(new Report(results, false)));
+                reports.put(label, ReportDocument.of(new Report(results, false)));
             }
         }
         return reports;
@@ -75,21 +75,21 @@ final class ProjectBenchmarks {
     }
 
     private List<ScenarioResult> results(
-            UpgradeMeter meter, String label, ModuleBenchmarks before, ModuleBenchmarks after, boolean all)
+            UpgradeMeter meter, BuiltModule module, ModuleBenchmarks before, ModuleBenchmarks after, boolean all)
             throws LaunchException, IOException, InterruptedException {
         List<ConfiguredScenario> cases = all ? after.cases() : after.reachedSince(before);
         if (!cases.isEmpty() || after.cases().isEmpty()) {
             notes.addAll(after.notes());
         }
         if (cases.size() < after.cases().size()) {
-            notes.add(label + ": skipped " + (after.cases().size() - cases.size()) + " of "
+            notes.add(module.label("benchmarks") + ": skipped " + (after.cases().size() - cases.size()) + " of "
                     + after.cases().size() + ", which the change cannot reach.");
         }
         if (cases.isEmpty()) {
             return List.of();
         }
         BenchmarkComparison comparison = new BenchmarkComparison(
-                meter,
+                meter.onNewest(checkout.jdks(module.name()), notes::add),
                 after.selection().orElseThrow().configuration(),
                 new BenchmarkComparison.Side(base.name(), before.cases(), () -> checkout.build(base)),
                 new BenchmarkComparison.Side(now.name(), cases, () -> checkout.build(now)),

@@ -9,6 +9,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
 import dev.postage.report.launch.BenchmarkCase;
+import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.LineRun;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Compares the scenarios of a project's {@code postage.yaml} files with their cost at an earlier commit. Not thread-safe. */
@@ -41,6 +43,7 @@ final class ProjectScenarios {
 
     private final String before;
     private final UpgradeMeter meter;
+    private final Function<String, List<JavaHome>> jdks;
     private final List<ScopedLimit> limits;
     private final Map<String, BaselineFile> baselines = new LinkedHashMap<>();
     private final Map<String, Map<String, TimedProgram>> timedBefore = new LinkedHashMap<>();
@@ -49,11 +52,14 @@ final class ProjectScenarios {
 
     /**
      * @param before the name of the earlier commit
+     * @param jdks gives those of both commits for the name of a module
      * @param limits in addition to those of the scenarios
      */
-    ProjectScenarios(String before, UpgradeMeter meter, List<ScopedLimit> limits) {
+    ProjectScenarios(
+            String before, UpgradeMeter meter, Function<String, List<JavaHome>> jdks, List<ScopedLimit> limits) {
         this.before = before;
         this.meter = meter;
+        this.jdks = jdks;
         this.limits = limits;
     }
 
@@ -76,8 +82,8 @@ final class ProjectScenarios {
     private List<Cost> costs(BuiltModule module) throws LaunchException, ConfigurationException, InterruptedException {
         List<Cost> costs = new ArrayList<>();
         Configuration configuration = configuration(module);
-        Report report = report(configuration);
-        timedBefore.put(module.name(), meter.time(configuration, counted(configuration, report)));
+        Report report = report(module, configuration);
+        timedBefore.put(module.name(), meter(module.name()).time(configuration, counted(configuration, report)));
         for (ScenarioResult result : report.results()) {
             if (result instanceof Judged judged) {
                 costs.add(judged.cost());
@@ -113,10 +119,11 @@ final class ProjectScenarios {
     private Report counts(BuiltModule module, Configuration configuration)
             throws LaunchException, InterruptedException {
         List<ScenarioResult> results = new ArrayList<>();
-        for (ScenarioResult result : report(configuration).results()) {
+        for (ScenarioResult result : report(module, configuration).results()) {
             results.add(
                     result instanceof Judged judged
-                            ? meter.explained(judged(judged.cost(), module, configuration), configuration)
+                            ? meter(module.name())
+                                    .explained(judged(judged.cost(), module, configuration), configuration)
                             : result);
         }
         results.addAll(new Judge(Optional.ofNullable(baselines.get(module.name())), limits).vanishedEndpoints(results));
@@ -132,18 +139,19 @@ final class ProjectScenarios {
                 .filter(built -> built.name().equals(module))
                 .findFirst()
                 .orElseThrow());
-        return meter.measure(
-                configuration,
-                configuration.scenarios().stream()
-                        .filter(scenario -> names.contains(scenario.name()))
-                        .toList(),
-                LineRun.NEVER);
+        return meter(module)
+                .measure(
+                        configuration,
+                        configuration.scenarios().stream()
+                                .filter(scenario -> names.contains(scenario.name()))
+                                .toList(),
+                        LineRun.NEVER);
     }
 
     private List<Timing> timings(BuiltModule module, Configuration configuration, Report report)
             throws LaunchException, InterruptedException {
         List<ConfiguredScenario> scenarios = counted(configuration, report);
-        Map<String, TimedProgram> now = meter.time(configuration, scenarios);
+        Map<String, TimedProgram> now = meter(module.name()).time(configuration, scenarios);
         Map<String, TimedProgram> old = timedBefore.getOrDefault(module.name(), Map.of());
         return scenarios.stream()
                 .filter(scenario -> now.containsKey(scenario.name()))
@@ -176,7 +184,8 @@ final class ProjectScenarios {
     }
 
     /** Benchmarks are left to {@link ProjectBenchmarks}. */
-    private Report report(Configuration configuration) throws LaunchException, InterruptedException {
+    private Report report(BuiltModule module, Configuration configuration)
+            throws LaunchException, InterruptedException {
         List<ConfiguredScenario> scenarios = configuration.scenarios().stream()
                 .filter(scenario -> scenario.byDefault() && !BenchmarkCase.isOne(scenario.plan()))
                 .map(this::withLimitedMetrics)
@@ -184,7 +193,11 @@ final class ProjectScenarios {
         // which scenario will fail is only known when the first commit is gone
         return scenarios.isEmpty()
                 ? new Report(List.of(), false)
-                : meter.measure(configuration, scenarios, LineRun.ALWAYS);
+                : meter(module.name()).measure(configuration, scenarios, LineRun.ALWAYS);
+    }
+
+    private UpgradeMeter meter(String module) {
+        return meter.onNewest(jdks.apply(module), notes::add);
     }
 
     /** The meter checks no limits, so it has to be asked for the metrics that they name. */

@@ -131,6 +131,6 @@ record SuiteCounter(Checkout checkout, Commit commit, Path classCache) {
     }
 
     private static BuildFolders folders(BuiltModule module) {
-        return new BuildFolders(module.folder(), module.output());
+        return new BuildFolders(module.folder(), module.output(), module.layout());
     }
 }

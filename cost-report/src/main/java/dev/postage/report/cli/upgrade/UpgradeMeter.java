@@ -1,6 +1,8 @@
 package dev.postage.report.cli.upgrade;
 
+import dev.postage.report.cli.releases.Adjustments;
 import dev.postage.report.cli.session.ConsoleProgress;
+import dev.postage.report.cli.session.JvmSettings;
 import dev.postage.report.cli.session.Requests;
 import dev.postage.report.cli.session.ScenarioSelection;
 import dev.postage.report.cli.session.Session;
@@ -10,6 +12,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.document.text.IncomparabilityFormatter;
+import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
@@ -32,10 +35,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Measures either side of an upgrade with the user's settings. Each measurement gets its own engine.
@@ -169,6 +175,25 @@ record UpgradeMeter(Session session, RunSeries series, MessageCount messages, bo
             }
         }
         return programs;
+    }
+
+    /**
+     * A meter for a module, on the newest of its JDKs, which can run both sides. The user's own choice of a JDK wins.
+     *
+     * @param notes is told if the JDKs are different releases
+     */
+    UpgradeMeter onNewest(List<JavaHome> jdks, Consumer<String> notes) {
+        JvmSettings asked = session.settings();
+        if (asked.java().isPresent() || jdks.isEmpty()) {
+            return this;
+        }
+        JavaHome newest = Collections.max(jdks, Comparator.comparingInt(JavaHome::feature));
+        if (jdks.stream().anyMatch(jdk -> jdk.feature() != newest.feature())) {
+            notes.accept(Adjustments.bothRanOn(List.of(Integer.toString(newest.feature()))));
+        }
+        JvmSettings settings = new JvmSettings(
+                asked.mode(), Optional.of(newest.home()), asked.timeLimit(), asked.clock(), asked.showsOutput());
+        return new UpgradeMeter(new Session(settings, session.console(), session.cleanup()), series, messages, timed);
     }
 
     /** A meter that measures this program in as few JVMs as possible. */

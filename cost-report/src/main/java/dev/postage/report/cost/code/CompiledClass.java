@@ -24,6 +24,15 @@ public final class CompiledClass {
         return methods.isEmpty() ? Optional.empty() : Optional.of(new CompiledClass(bytes, methods));
     }
 
+    /** The binary name of the class in a file; empty if it is not a readable class. */
+    public static Optional<String> nameIn(byte[] bytes) {
+        try {
+            return Optional.of(new ClassReader(bytes).getClassName().replace('/', '.'));
+        } catch (RuntimeException unreadable) {
+            return Optional.empty();
+        }
+    }
+
     /** Its binary name. */
     public String name() {
         return methods.get(0).key().className();

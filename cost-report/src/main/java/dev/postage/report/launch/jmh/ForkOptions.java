@@ -2,6 +2,7 @@ package dev.postage.report.launch.jmh;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,9 +12,22 @@ import java.util.regex.Pattern;
  */
 record ForkOptions(List<String> passed, List<String> dropped) {
     private static final Pattern NEEDED = Pattern.compile("(?s)-D.*|--.*|-[ed]s?a(:.*)?|-(en|dis)able\\w*assertions.*"
-            + "|-javaagent:.*|-Xbootclasspath/a:.*|-XX:MaxDirectMemorySize=.*|-XX:[+-]CompactStrings");
+            + "|-javaagent:.*|-Xbootclasspath/a:.*|-XX:MaxDirectMemorySize=.*|-XX:[+-]CompactStrings"
+            + "|-p|-XX:(AutoBoxCacheMax|MaxJavaStackTraceDepth)=.*"
+            + "|-XX:[+-](StackTraceInThrowable|AllowRedefinitionToAddDeleteMethods)");
 
-    private static final Pattern HEAP = Pattern.compile("(?i)-Xmx([0-9]{1,6})([mg])");
+    private static final String SIZE = "([0-9]{1,15})([kKmMgG]?)";
+    private static final Pattern HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)" + SIZE);
+    private static final Pattern STACK = Pattern.compile("(?:-Xss|-XX:ThreadStackSize=)" + SIZE);
+
+    /** Instrumented methods need up to four times the stack. */
+    private static final int STACK_FACTOR = 4;
+
+    /** Postage's own stack size already makes up for this one. */
+    private static final long USUAL_STACK_KB = 1024;
+
+    /** The JVM refuses more. */
+    private static final long MAX_STACK_KB = 1024 * 1024;
 
     /** A smaller heap than Postage's would only add collections. */
     private static final long USUAL_HEAP_MB = 1024;
@@ -26,6 +40,11 @@ record ForkOptions(List<String> passed, List<String> dropped) {
         List<String> dropped = new ArrayList<>();
         List<String> last = dropped;
         for (String option : options) {
+            double stackKb = size(STACK, option) / (option.startsWith("-Xss") ? 1024 : 1);
+            if (stackKb > USUAL_STACK_KB) {
+                passed.add("-Xss" + (long) Math.min(STACK_FACTOR * stackKb, MAX_STACK_KB) + "k");
+                continue;
+            }
             // any other word is the value of the option before it
             if (option.startsWith("-")) {
                 last = NEEDED.matcher(option).matches() || enlargesHeap(option) ? passed : dropped;
@@ -35,10 +54,17 @@ record ForkOptions(List<String> passed, List<String> dropped) {
         return new ForkOptions(List.copyOf(passed), List.copyOf(dropped));
     }
 
+    /** The option's number, multiplied as its suffix says; 0 for another kind of option. */
+    private static double size(Pattern kind, String option) {
+        Matcher size = kind.matcher(option);
+        return size.matches()
+                ? Long.parseLong(size.group(1))
+                        * Math.pow(1024, " kmg".indexOf(size.group(2).toLowerCase(Locale.ROOT)))
+                : 0;
+    }
+
     private static boolean enlargesHeap(String option) {
-        Matcher heap = HEAP.matcher(option);
-        long megabytes =
-                heap.matches() ? Long.parseLong(heap.group(1)) * (heap.group(2).equalsIgnoreCase("g") ? 1024 : 1) : 0;
+        double megabytes = size(HEAP, option) / 1024 / 1024;
         return megabytes > USUAL_HEAP_MB && megabytes <= MAX_HEAP_MB;
     }
 }

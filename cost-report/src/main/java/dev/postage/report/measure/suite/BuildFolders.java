@@ -3,7 +3,6 @@ package dev.postage.report.measure.suite;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.postage.agent.counts.BuildOutput;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.TestData;
 import java.io.File;
@@ -16,8 +15,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -28,8 +29,10 @@ import java.util.zip.CRC32;
  * @param module the folder that has {@code src}
  * @param output where the build writes, such as {@code target}
  */
-public record BuildFolders(Path module, Path output) {
-    private static final List<String> LANGUAGES = List.of("java", "kotlin", "kotlin/jvm", "groovy", "scala");
+public record BuildFolders(Path module, Path output, BuildLayout layout) {
+    /** The plugins write this file beside the counts. Each line has a key, a tab and a path relative to its folder. */
+    private static final String DESCRIPTION = "build-folders.tsv";
+
     private static final Pattern CODE = Pattern.compile(".*\\.(class|java|kt|kotlin_module|groovy|scala)|postage/.*");
     private static final Pattern NOT_DATA =
             Pattern.compile("\\..*|src|target|build|bin|out(put)?|logs?|te?mp|node_modules|postage.*");
@@ -37,6 +40,30 @@ public record BuildFolders(Path module, Path output) {
 
     /** As far as from {@code build/postage/test} to its module. */
     private static final int LEVELS = 4;
+
+    /** Assumes the default layout of Maven or Gradle. */
+    public BuildFolders(Path module, Path output) {
+        this(module, output, BuildLayout.conventional(module, output));
+    }
+
+    /** The build that a plugin has described; empty if none has, or if the counts were moved away from its classes. */
+    static Optional<BuildFolders> describedBeside(Path countsFile) throws IOException {
+        Path file = countsFile.toAbsolutePath().resolveSibling(DESCRIPTION);
+        List<String> lines = Files.isRegularFile(file) ? Files.readAllLines(file) : List.of();
+        Function<String, List<Path>> folders = key -> lines.stream()
+                .filter(line -> line.startsWith(key + "\t"))
+                .map(line ->
+                        file.resolveSibling(line.substring(key.length() + 1)).normalize())
+                .toList();
+        BuildLayout layout = BuildLayout.reported(folders);
+        List<Path> module = folders.apply("module");
+        List<Path> output = folders.apply("output");
+        return module.isEmpty()
+                        || output.isEmpty()
+                        || layout.classFolders().stream().noneMatch(Files::isDirectory)
+                ? Optional.empty()
+                : Optional.of(new BuildFolders(module.get(0), output.get(0), layout));
+    }
 
     /** The builds that may have written a counts file, starting with the nearest. */
     static List<BuildFolders> around(Path countsFile, Path directory) {
@@ -53,13 +80,11 @@ public record BuildFolders(Path module, Path output) {
     /** Whether it has some of the classes that a run loaded, and has not compiled other versions of them since. */
     boolean hasBuilt(List<CompiledClass> loaded) throws IOException {
         Map<String, Boolean> same = new HashMap<>();
-        for (boolean tests : List.of(false, true)) {
-            for (Path folder : classFolders(tests)) {
-                for (CompiledClass type : loaded) {
-                    File file = new File(folder.toFile(), type.name().replace('.', '/') + ".class");
-                    if (file.isFile()) {
-                        same.merge(type.name(), type.hasContent(Files.readAllBytes(file.toPath())), Boolean::logicalOr);
-                    }
+        for (Path folder : layout.classFolders()) {
+            for (CompiledClass type : loaded) {
+                File file = new File(folder.toFile(), type.name().replace('.', '/') + ".class");
+                if (file.isFile()) {
+                    same.merge(type.name(), type.hasContent(Files.readAllBytes(file.toPath())), Boolean::logicalOr);
                 }
             }
         }
@@ -73,7 +98,7 @@ public record BuildFolders(Path module, Path output) {
      */
     public List<CompiledClass> classes(boolean tests) throws IOException {
         List<CompiledClass> classes = new ArrayList<>();
-        for (Path folder : classFolders(tests)) {
+        for (Path folder : tests ? layout.tests() : layout.main()) {
             for (Map.Entry<String, Path> file : files(folder).entrySet()) {
                 if (file.getKey().endsWith(".class")) {
                     // a class file in another folder than its package's is a resource, or is meant for another JDK
@@ -84,25 +109,6 @@ public record BuildFolders(Path module, Path output) {
             }
         }
         return classes;
-    }
-
-    private List<Path> classFolders(boolean tests) throws IOException {
-        List<Path> sourceSets = new ArrayList<>();
-        for (String language : LANGUAGES) {
-            Path folder = output.resolve("classes").resolve(language);
-            if (Files.isDirectory(folder.resolve("main")) || Files.isDirectory(folder.resolve("test"))) {
-                try (Stream<Path> list = Files.list(folder)) {
-                    sourceSets.addAll(list.sorted().toList());
-                }
-            }
-        }
-        Stream<Path> folders = sourceSets.isEmpty()
-                ? Stream.of(output.resolve(tests ? "test-classes" : "classes"))
-                : sourceSets.stream()
-                        .filter(set -> tests
-                                ? BuildOutput.isTestSourceSet(set.getFileName().toString())
-                                : set.endsWith("main"));
-        return folders.filter(Files::isDirectory).toList();
     }
 
     /** Prefers the sources of the resources, because their copies may be stale, or hold the time of the build. */
@@ -117,8 +123,8 @@ public record BuildFolders(Path module, Path output) {
                 .keySet()
                 .removeIf(path ->
                         path.startsWith("resources/") || CODE.matcher(path).matches());
-        for (Path folder : classFolders(true)) {
-            resources.putAll(files(sources.resolveSibling(folder.getFileName()).resolve("resources")));
+        for (Path folder : layout.testResources()) {
+            resources.putAll(resourcesIn(folder));
         }
         resources.putAll(files(sources.resolve("resources")));
         for (File folder : dataFolders(TestData.topFolders(classes))) {
@@ -126,6 +132,18 @@ public record BuildFolders(Path module, Path output) {
         }
         return new TestData(
                 classes, resources.keySet(), path -> checksum(resources.get(path)), path -> start(resources.get(path)));
+    }
+
+    /** A build may also pick resources from among its code, from its own output, or from the whole module. */
+    private Map<String, Path> resourcesIn(Path folder) throws IOException {
+        if (module.startsWith(folder) || (folder.startsWith(output) && !output.equals(module))) {
+            return Map.of();
+        }
+        Map<String, Path> found = files(folder);
+        if (!folder.endsWith("resources")) {
+            found.keySet().removeIf(CODE.asMatchPredicate());
+        }
+        return found;
     }
 
     /** The module's folders with these names, except other modules and the usual places for output. */

@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -43,12 +44,23 @@ final class CodeReader {
     private final Map<MethodKey, Long> executed = new HashMap<>();
     private final Map<MethodKey, String> otherThreads = new HashMap<>();
 
-    /** Adds the code of one JVM, and returns a function that names the details of a point in that JVM. */
+    /**
+     * Adds the classes of one JVM.
+     *
+     * @param layout overrules the agent, which can only tell test code by the name of its folder
+     */
+    void addClasses(CodeCounts code, Optional<BuildLayout> layout) {
+        for (CodeCounts.ClassFile file : code.classFiles()) {
+            boolean ofTests = layout.flatMap(
+                            known -> CompiledClass.nameIn(file.bytes()).flatMap(known::isTestCode))
+                    .orElse(file.ofTests());
+            classes.add(file.bytes(), ofTests).forEach(this::add);
+        }
+    }
+
+    /** Adds what a JVM ran, after its classes. Returns a function that names the details of a point in that JVM. */
     BiFunction<PointCounts, CodeCounts.Point, TestDetails> add(
             RawCounts counts, CodeCounts code, CountsDecoder decoder) {
-        code.classFiles().stream()
-                .flatMap(file -> classes.add(file.bytes(), file.ofTests()).stream())
-                .forEach(this::add);
         addExecuted(counts);
         List<MethodKey> units = code.units().stream().map(this::key).toList();
         return (test, point) -> new TestDetails(

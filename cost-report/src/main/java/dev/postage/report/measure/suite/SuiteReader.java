@@ -35,7 +35,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,7 +79,7 @@ public final class SuiteReader {
      *     a requested metric could not be counted. The message tells the user what to do
      */
     public static SuiteCost read(Path directory, List<String> names) throws IOException {
-        return new SuiteReader(false).readAll(directory, names, file -> BuildFolders.around(file, directory));
+        return new SuiteReader(false).readAll(directory, names, Optional.empty());
     }
 
     /**
@@ -88,16 +87,20 @@ public final class SuiteReader {
      * damaged only loses its own tests.
      */
     public static SuiteCost read(Path directory, List<String> names, BuildFolders build) throws IOException {
-        return new SuiteReader(true).readAll(directory, names, file -> List.of(build));
+        return new SuiteReader(true).readAll(directory, names, Optional.of(build));
     }
 
-    private SuiteCost readAll(Path directory, List<String> names, Function<Path, List<BuildFolders>> builds)
-            throws IOException {
+    private SuiteCost readAll(Path directory, List<String> names, Optional<BuildFolders> given) throws IOException {
         Set<Path> found = new CountsFiles(directory).find(names);
         unfinished.addAll(CountsFiles.unfinished(found));
+        Set<List<BuildFolders>> builds = new LinkedHashSet<>();
         for (Path file : found) {
+            Optional<BuildFolders> build = given.isPresent() ? given : BuildFolders.describedBeside(file);
             try {
-                add(file, counts(file));
+                RawCounts counts = counts(file);
+                counts.code().ifPresent(loaded -> code.addClasses(loaded, build.map(BuildFolders::layout)));
+                add(file, counts);
+                builds.add(build.map(List::of).orElseGet(() -> BuildFolders.around(file, directory)));
             } catch (IOException e) {
                 if (!oneBuild || !(e.getCause() instanceof CountsFormatException)) {
                     throw e;
@@ -105,7 +108,7 @@ public final class SuiteReader {
                 unfinished.add(file.getFileName().toString());
             }
         }
-        return suite(files.stream().map(builds).collect(Collectors.toCollection(LinkedHashSet::new)));
+        return suite(builds);
     }
 
     private static RawCounts counts(Path file) throws IOException {

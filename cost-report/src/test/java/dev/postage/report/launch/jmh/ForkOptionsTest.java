@@ -2,10 +2,38 @@ package dev.postage.report.launch.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.runs.Fingerprint;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class ForkOptionsTest {
+
+    @Test
+    void enlargesTheStackForInstrumentedFrames() {
+        ForkOptions options =
+                ForkOptions.of(List.of("-Xss64m", "-XX:ThreadStackSize=2048", "-Xss4194304", "-Xss1G", "-Xss256k"));
+
+        assertThat(options.passed()).containsExactly("-Xss262144k", "-Xss8192k", "-Xss16384k", "-Xss1048576k");
+        assertThat(options.dropped()).containsExactly("-Xss256k");
+    }
+
+    @Test
+    void anEnlargedStackLeavesOlderBaselinesComparable() {
+        Fingerprint saved = new Fingerprint(new TreeMap<>(Map.of(Fingerprint.FLAGS, "-Xss4m -ea")));
+        String stack = ForkOptions.of(List.of("-Xss2m")).passed().get(0);
+
+        assertThat(saved.obstaclesTo(saved.with(Map.of(Fingerprint.FLAGS, "-Xss4m " + stack + " -ea"))))
+                .isEmpty();
+    }
+
+    @Test
+    void passesOtherSpellingsAndOptionsThatChangeWhatCodeDoes() {
+        List<String> options = List.of("-XX:MaxHeapSize=2g", "-Xmx2097152k", "-p", "mods", "-XX:AutoBoxCacheMax=999");
+
+        assertThat(ForkOptions.of(options).passed()).isEqualTo(options);
+    }
 
     @Test
     void passesWhatCodeMayNeedAndDropsTuning() {
