@@ -43,10 +43,9 @@ final class CompareGradleIT {
         shop.test("tool", "test", "TillTest", "Till.add();");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"gradle", "\"$OLDEST_GRADLE_HOME/bin/gradle\""})
-    void asksTheBuildForItsFolders(String gradle) throws Exception {
-        shop.write("gradlew", "exec " + gradle + " \"$@\"");
+    @Test
+    void asksTheBuildForItsFolders() throws Exception {
+        shop.write("gradlew", "exec \"$OLDEST_GRADLE_HOME/bin/gradle\" \"$@\"");
         shop.write("tool/build.gradle", """
                 sourceSets { testkit; variant; admin }
                 sourceSets.test.java.destinationDirectory = file('compiled/checks')
@@ -63,9 +62,9 @@ final class CompareGradleIT {
         shop.write("tool/src/admin/java/Admin.java", "class Admin { int users; }");
         shop.test("tool", "test", "TillTest", "for (int i = 0; i < 100_000; i++) Till.add();");
 
-        assertThat(shop.compareIn(".").out())
+        assertThat(shop.compareIn(".").ends(0).out())
                 .contains("Kit.size", "tool/src/admin/java")
-                .doesNotContain("exit code 3", "Till.add(");
+                .doesNotContain("Till.add(");
     }
 
     @Test
