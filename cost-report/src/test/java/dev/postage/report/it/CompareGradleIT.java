@@ -48,7 +48,7 @@ final class CompareGradleIT {
         shop.write("gradlew", "exec \"$OLDEST_GRADLE_HOME/bin/gradle\" \"$@\"");
         shop.write("tool/build.gradle", """
                 sourceSets { testkit; variant; admin }
-                sourceSets.test.java.destinationDirectory = file('compiled/checks')
+                sourceSets.test.java.destinationDirectory.set(file('compiled/checks'))
                 jar { from sourceSets.testkit.output }
                 dependencies { testImplementation sourceSets.testkit.output, sourceSets.variant.output }
                 """);
@@ -62,8 +62,8 @@ final class CompareGradleIT {
         shop.write("tool/src/admin/java/Admin.java", "class Admin { int users; }");
         shop.test("tool", "test", "TillTest", "for (int i = 0; i < 100_000; i++) Till.add();");
 
-        assertThat(shop.compareIn(".").ends(0).out())
-                .contains("Kit.size", "tool/src/admin/java")
+        assertThat(shop.compareIn(".").ends(4).out())
+                .contains("Kit.size", "the test itself has changed", "tool/src/admin/java")
                 .doesNotContain("Till.add(");
     }
 

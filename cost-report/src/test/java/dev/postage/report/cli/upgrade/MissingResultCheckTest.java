@@ -2,13 +2,13 @@ package dev.postage.report.cli.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.measure.suite.BuildLayout;
 import dev.postage.report.cli.releases.BuildResult.Outcome;
 import dev.postage.report.cli.releases.BuildResult.Status;
 import dev.postage.report.cli.releases.BuiltModule;
 import dev.postage.report.cli.releases.Jar;
 import dev.postage.report.cli.releases.Library;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.measure.suite.BuildLayout;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Report;
 import java.nio.file.Files;
@@ -47,7 +47,17 @@ final class MissingResultCheckTest {
                 .isZero();
         Jar classes = new Jar(new Library("", "", ""), "", folder);
         assertThat(CostTestFinder.in(new BuiltModule(
-                        "", folder, folder, BuildLayout.reported(key -> List.of()), List.of(), Optional.empty(), List.of(folder), List.of(classes), List.of(), Set.of(), true)))
+                        "",
+                        folder,
+                        folder,
+                        BuildLayout.reported(key -> List.of()),
+                        List.of(),
+                        Optional.empty(),
+                        List.of(folder),
+                        List.of(classes),
+                        List.of(),
+                        Set.of(),
+                        true)))
                 .allMatch(test -> test.outermostClass().equals("dev.postage.junit.T"))
                 .extracting(test -> test.name().replace("dev.postage.junit.", ""))
                 .containsExactlyInAnyOrder("T#inherited", "T#composed", "T#internal", "Base$In#nested");
