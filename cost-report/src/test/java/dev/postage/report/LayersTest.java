@@ -71,7 +71,7 @@ final class LayersTest {
     void onlyTheCommandLineUsesPicocliOrExits() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(ROOT + "cli")
+                .resideOutsideOfPackages(packages("cli", "cli.help", "cli.options"))
                 .should()
                 .callMethod(System.class, "exit", int.class)
                 .orShould()

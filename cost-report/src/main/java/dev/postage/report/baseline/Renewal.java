@@ -1,7 +1,7 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.cost.OutsideWork;
-import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.suite.OutsideWork;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.cost.OutsideWork;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.RowKind;
-import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.TestData;
+import dev.postage.report.cost.suite.OutsideWork;
+import dev.postage.report.cost.suite.RowKind;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
@@ -56,7 +56,7 @@ public record SavedSuite(
      * What an entry says besides its totals.
      *
      * @param oneTime the one-time work in all its runs, which the totals include
-     * @param arguments as in {@link dev.postage.report.cost.TestDetails}
+     * @param arguments as in {@link dev.postage.report.cost.suite.TestDetails}
      * @param request empty for a test, and for a listener that was counted without the work that it hands over
      * @param ownThread whether it is a test that was counted without the work that it hands over
      * @param accepted if it has drifted past a gate that is not strict, its own cost per run before that or now, whichever is lower. Small steps add up from there

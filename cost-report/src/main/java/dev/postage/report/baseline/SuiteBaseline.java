@@ -1,7 +1,7 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;

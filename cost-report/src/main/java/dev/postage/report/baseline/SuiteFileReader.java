@@ -2,7 +2,7 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
-import dev.postage.report.cost.OutsideWork;
+import dev.postage.report.cost.suite.OutsideWork;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import static dev.postage.report.runs.NoiseThresholds.MIN_RUNS_FOR_WRITE_LIMITS;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.suite.TestCost;
 import java.util.ArrayList;
 import java.util.List;
 

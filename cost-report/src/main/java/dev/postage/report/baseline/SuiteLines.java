@@ -4,12 +4,12 @@ import static dev.postage.report.baseline.syntax.Escapes.escape;
 
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
-import dev.postage.report.cost.OutsideWork;
-import dev.postage.report.cost.RowKind;
-import dev.postage.report.cost.TestDetails;
 import dev.postage.report.cost.code.Inventory;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.SavedMethod;
+import dev.postage.report.cost.suite.OutsideWork;
+import dev.postage.report.cost.suite.RowKind;
+import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.code.Renames;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Counts;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,6 +3,7 @@ package dev.postage.report.cli;
 import dev.postage.report.cli.bench.BenchSettings;
 import dev.postage.report.cli.bench.ThroughputRun;
 import dev.postage.report.cli.bench.ThroughputWriter;
+import dev.postage.report.cli.options.ConfigOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.config.ConfigurationException;

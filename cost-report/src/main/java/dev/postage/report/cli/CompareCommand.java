@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.options.PositionalArguments;
+import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cli.upgrade.BaseChoice;

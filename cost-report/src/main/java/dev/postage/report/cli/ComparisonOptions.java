@@ -1,5 +1,9 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.options.JvmOptions;
+import dev.postage.report.cli.options.PositionalArguments;
+import dev.postage.report.cli.options.TimedOption;
+import dev.postage.report.cli.options.VerboseOption;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;

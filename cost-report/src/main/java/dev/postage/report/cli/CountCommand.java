@@ -1,6 +1,10 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cli.options.JvmOptions;
+import dev.postage.report.cli.options.LoadOptions;
+import dev.postage.report.cli.options.ProgramOptions;
+import dev.postage.report.cli.options.ReportOptions;
 import dev.postage.report.cli.session.Benchmarks;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.UsageException;

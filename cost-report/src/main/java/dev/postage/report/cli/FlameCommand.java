@@ -1,5 +1,14 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.graphs.CallTreeGraph;
+import dev.postage.report.cli.graphs.CallTreeRun;
+import dev.postage.report.cli.options.ConfigOptions;
+import dev.postage.report.cli.options.DefaultPage;
+import dev.postage.report.cli.options.JvmOptions;
+import dev.postage.report.cli.options.LoadOptions;
+import dev.postage.report.cli.options.PositionalArguments;
+import dev.postage.report.cli.options.ProgramOptions;
+import dev.postage.report.cli.options.TreeOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.GraphSubject;

@@ -1,5 +1,10 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.init.ConfigurationStarter;
+import dev.postage.report.cli.options.JvmOptions;
+import dev.postage.report.cli.options.LoadOptions;
+import dev.postage.report.cli.options.MetricIdConverter;
+import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cost.MetricId;

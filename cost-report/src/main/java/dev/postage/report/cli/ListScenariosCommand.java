@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.options.ConfigOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.ExternalInputs;
 import dev.postage.report.config.ConfigurationException;

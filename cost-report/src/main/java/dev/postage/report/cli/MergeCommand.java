@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.options.VerboseOption;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;

@@ -1,5 +1,10 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.help.BriefHelp;
+import dev.postage.report.cli.help.CommandListHelp;
+import dev.postage.report.cli.help.ExitCodeHelp;
+import dev.postage.report.cli.help.MetricHelp;
+import dev.postage.report.cli.options.Converters;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.verdict.ExitCode;
@@ -87,7 +92,7 @@ final class Postage implements Runnable {
         return List.of(
                 new CompareCommand(console, cleanup),
                 new CountCommand(console, cleanup),
-                new BenchCodeCommand(console, cleanup),
+                new CheckCommand(console, cleanup),
                 new InitCommand(console, cleanup),
                 new FlameCommand(console, cleanup),
                 new ReportCommand(console),

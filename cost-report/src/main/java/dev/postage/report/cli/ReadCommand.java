@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.options.MetricIdConverter;
+import dev.postage.report.cli.options.VerboseOption;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;
@@ -9,10 +11,10 @@ import dev.postage.report.cli.session.SuiteFlame;
 import dev.postage.report.cli.session.UsageException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.section.ReportSections;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.measure.suite.NoTestsException;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.measure.suite.SuiteReader;
@@ -68,7 +70,7 @@ final class ReadCommand implements Callable<Integer> {
 
     @Option(
             names = "--all",
-            description = "List every test and request, not only the " + ReportSections.MAX_TESTS + " most expensive.")
+            description = "List every test and request, not only the " + Verbosity.MAX_TESTS + " most expensive.")
     private boolean all;
 
     @Option(

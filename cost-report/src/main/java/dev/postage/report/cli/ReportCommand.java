@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.options.DefaultPage;
+import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.FlameLinks;
 import dev.postage.report.cli.session.UsageException;
@@ -133,7 +135,7 @@ final class ReportCommand implements Callable<Integer> {
             words.add(0, "--lines");
         }
         if (typed.program().isEmpty()) {
-            BenchCodeCommand scenarios = parsed("check", words).getCommand();
+            CheckCommand scenarios = parsed("check", words).getCommand();
             return scenarios.written(EXAMPLE).document();
         }
         words.add("--");

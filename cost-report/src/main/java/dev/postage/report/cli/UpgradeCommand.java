@@ -1,5 +1,9 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.options.LibraryOptions;
+import dev.postage.report.cli.options.MetricIdConverter;
+import dev.postage.report.cli.options.PositionalArguments;
+import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.FlameOutput;

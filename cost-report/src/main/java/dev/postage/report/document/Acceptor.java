@@ -1,11 +1,11 @@
 package dev.postage.report.document;
 
-import dev.postage.report.verdict.AcceptLine;
-import dev.postage.report.verdict.Ceiling;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Severity;
+import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Ceiling;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.postage.report.document;
 
-import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;

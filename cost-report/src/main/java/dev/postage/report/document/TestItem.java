@@ -8,7 +8,7 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.RunCosts;
+import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.runs.Items;
 import java.util.List;
 import java.util.Map;

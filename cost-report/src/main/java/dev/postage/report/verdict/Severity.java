@@ -143,12 +143,12 @@ public final class Severity {
         return check.classes().isPresent() ? BigDecimal.ONE : factor(check.actual(), check.before());
     }
 
-    static BigDecimal added(LimitCheck check) {
+    public static BigDecimal added(LimitCheck check) {
         return value(check.actual())
                 .subtract(check.before().map(Severity::value).orElse(BigDecimal.ZERO));
     }
 
-    static BigDecimal value(Amount amount) {
+    public static BigDecimal value(Amount amount) {
         return BigDecimal.valueOf(amount.difference())
                 .divide(BigDecimal.valueOf(amount.messages()), MathContext.DECIMAL64);
     }

@@ -1,8 +1,8 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.RowDetails;
-import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.suite.RowDetails;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.MethodKey;
 import java.util.LinkedHashMap;
 import java.util.List;

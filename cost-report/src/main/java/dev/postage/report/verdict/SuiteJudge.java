@@ -7,7 +7,7 @@ import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.PlatformChange;
 import java.util.List;

@@ -1,6 +1,9 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cli.options.Converters;
+import dev.postage.report.cli.options.JvmOptions;
+import dev.postage.report.cli.options.ReportOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.Gate;
 import dev.postage.report.cost.Cost;

@@ -2,7 +2,7 @@ package dev.postage.report.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.measure.suite.BuildFolders;
 import dev.postage.report.measure.suite.SuiteReader;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.Sources;
-import dev.postage.report.verdict.AcceptLine;
+import dev.postage.report.verdict.accept.AcceptLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

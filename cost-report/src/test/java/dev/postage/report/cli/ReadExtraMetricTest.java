@@ -7,7 +7,7 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
-import dev.postage.report.document.section.ReportSections;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.sample.Golden;
 import java.io.IOException;
 import java.util.List;
@@ -57,7 +57,7 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
 
     @Test
     void markdownRanksAllTestsByAnExtraMetric() throws IOException {
-        int tests = ReportSections.MAX_TESTS + 5;
+        int tests = Verbosity.MAX_TESTS + 5;
         // the fewer instructions a test has, the more calls it makes
         List<PointCounts> points = IntStream.rangeClosed(1, tests)
                 .mapToObj(calls -> calling("test" + calls, 1_000 - calls, calls))

@@ -9,7 +9,7 @@ import dev.postage.agent.counts.CountsWriter;
 import dev.postage.report.document.Acceptor;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.sample.StoredRelease;
-import dev.postage.report.verdict.AcceptLine;
+import dev.postage.report.verdict.accept.AcceptLine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.postage.report.sample;
 
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.TerminalReport;
-import dev.postage.report.document.section.Verbosity;
+import dev.postage.report.document.section.table.Verbosity;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.postage.report.cli.session;
 
-import dev.postage.report.document.section.Verbosity;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.files.OutputFile;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

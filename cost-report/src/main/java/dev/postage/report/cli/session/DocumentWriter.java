@@ -8,7 +8,7 @@ import dev.postage.report.document.format.HtmlReport;
 import dev.postage.report.document.format.JUnitXml;
 import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
-import dev.postage.report.document.section.Verbosity;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.files.OutputFile;
 import java.io.IOException;
 import java.io.PrintStream;

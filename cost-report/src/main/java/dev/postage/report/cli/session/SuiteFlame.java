@@ -2,7 +2,7 @@ package dev.postage.report.cli.session;
 
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.flame.FlameFormat;
 import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import dev.postage.report.document.Acceptor;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.verdict.AcceptLine;
+import dev.postage.report.verdict.accept.AcceptLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

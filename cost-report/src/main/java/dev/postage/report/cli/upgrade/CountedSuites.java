@@ -1,8 +1,8 @@
 package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.cli.releases.BuildResult;
-import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.util.ArrayList;

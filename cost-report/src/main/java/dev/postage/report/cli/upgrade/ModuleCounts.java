@@ -1,7 +1,7 @@
 package dev.postage.report.cli.upgrade;
 
-import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.cost.TestCost;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.measure.suite.BuildFolders;
 import dev.postage.report.measure.suite.NoTestsException;
 import dev.postage.report.measure.suite.SuiteReader;

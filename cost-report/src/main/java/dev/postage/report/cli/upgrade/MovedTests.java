@@ -1,6 +1,6 @@
 package dev.postage.report.cli.upgrade;
 
-import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.suite.SuiteCost;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.postage.report.cli.upgrade;
 
 import dev.postage.report.baseline.Baselines;
-import dev.postage.report.cost.SuiteCost;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.suite.SuiteGate;

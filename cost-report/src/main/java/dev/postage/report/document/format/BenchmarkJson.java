@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.RunCosts;
+import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.document.Certainty;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;

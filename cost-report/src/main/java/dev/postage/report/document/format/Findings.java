@@ -8,7 +8,7 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.Finding.Place;
-import dev.postage.report.document.section.SizeDiagnosis;
+import dev.postage.report.document.section.size.SizeDiagnosis;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.document.text.LineFormatter;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Says what a report has not checked. Rows that are new, failing or waived have notes in {@link SuiteWarnings}. */
+/** Says what a report has not checked. Rows that are new, failing or waived have notes in {@code SuiteWarnings}. */
 final class AccountNotes {
     private static final int MAX_NAMED = 3;
 

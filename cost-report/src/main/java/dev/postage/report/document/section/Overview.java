@@ -8,6 +8,7 @@ import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.suite.ModuleTable;
 import dev.postage.report.document.text.PlainText;
 import java.util.List;
 import java.util.stream.IntStream;

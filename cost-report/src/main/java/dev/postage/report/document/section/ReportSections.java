@@ -6,6 +6,30 @@ import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.section.comparison.AcceptSections;
+import dev.postage.report.document.section.comparison.ChangeSections;
+import dev.postage.report.document.section.comparison.ComparisonSection;
+import dev.postage.report.document.section.comparison.UpgradeSections;
+import dev.postage.report.document.section.diagnosis.FailureSection;
+import dev.postage.report.document.section.diagnosis.GrowthSections;
+import dev.postage.report.document.section.diagnosis.PeerSections;
+import dev.postage.report.document.section.diagnosis.StatementChanges;
+import dev.postage.report.document.section.diagnosis.ThreadGrowth;
+import dev.postage.report.document.section.diagnosis.UnjudgedSections;
+import dev.postage.report.document.section.scenario.BreakdownSection;
+import dev.postage.report.document.section.scenario.CostSection;
+import dev.postage.report.document.section.scenario.OtherMetrics;
+import dev.postage.report.document.section.scenario.OwnerSection;
+import dev.postage.report.document.section.scenario.ReferenceSections;
+import dev.postage.report.document.section.scenario.SelfCheckSections;
+import dev.postage.report.document.section.scenario.TimingSection;
+import dev.postage.report.document.section.size.SizeSections;
+import dev.postage.report.document.section.suite.SuiteFailures;
+import dev.postage.report.document.section.suite.SuiteNotices;
+import dev.postage.report.document.section.suite.SuiteSections;
+import dev.postage.report.document.section.suite.SuiteSummary;
+import dev.postage.report.document.section.table.LimitSections;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.verdict.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +37,6 @@ import java.util.function.Function;
 
 /** Lists the sections of a report in their order. A new section is added here and appears in every format. */
 public final class ReportSections {
-    /** How many tests of a suite its main table lists by default. */
-    public static final int MAX_TESTS = 40;
-
     private ReportSections() {}
 
     /** The whole report, with the links to flame graphs that {@code flameLinks} looks up by scenario name. */
@@ -30,7 +51,7 @@ public final class ReportSections {
 
     private static Page page(
             ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity, boolean withRest) {
-        List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report)));
+        List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report, failures(report) == 0)));
         sections.addAll(notices(report, verbosity));
         Overview overview = new Overview(report, comparesCommits(report) && !verbosity.verbose());
         sections.addAll(overview.notes(Notes.warnings(report)));
@@ -69,8 +90,7 @@ public final class ReportSections {
     /** A failure needs the whole screen, so it folds the notices away. */
     private static List<Section> notices(ReportDocument report, Verbosity verbosity) {
         SuiteNotices notices = new SuiteNotices(report.suites());
-        Section details =
-                notices.details(leadIf(verbosity.allTests()), verbosity.allTests() ? Integer.MAX_VALUE : MAX_TESTS);
+        Section details = notices.details(leadIf(verbosity.allTests()), verbosity.maxTests());
         return failures(report) == 0 ? List.of(notices.brief(report.upgrade().isPresent()), details) : List.of(details);
     }
 

@@ -6,6 +6,7 @@ import dev.postage.report.document.Judgement;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.suite.SuiteSummary;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.UncheckedLimits;

@@ -1,7 +1,7 @@
 package dev.postage.report.document.text;
 
-import dev.postage.report.cost.RowKind;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.verdict.LargeGrowth;

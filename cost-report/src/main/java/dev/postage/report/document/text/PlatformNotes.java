@@ -6,7 +6,7 @@ import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.verdict.PlatformEffect;
+import dev.postage.report.verdict.platform.PlatformEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

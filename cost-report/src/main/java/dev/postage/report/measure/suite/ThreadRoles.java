@@ -4,7 +4,7 @@ import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.ThreadCounts;
-import dev.postage.report.cost.RowKind;
+import dev.postage.report.cost.suite.RowKind;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,12 +1,12 @@
 package dev.postage.report.verdict.account;
 
-import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.LargeGrowth.Site;

@@ -1,12 +1,12 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.SystemWork;
-import dev.postage.report.cost.TestCost;
-import dev.postage.report.cost.TestDetails;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;

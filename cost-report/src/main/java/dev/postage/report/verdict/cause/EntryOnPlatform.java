@@ -7,7 +7,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.PlatformRule;
+import dev.postage.report.verdict.platform.PlatformRule;
 import java.util.List;
 import java.util.Set;
 

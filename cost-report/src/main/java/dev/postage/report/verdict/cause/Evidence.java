@@ -1,10 +1,10 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.SuiteCost;
-import dev.postage.report.cost.TestCost;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.JudgedSuite;

@@ -8,7 +8,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.TestDetails;
+import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;

@@ -13,7 +13,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.RowKind;
+import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.JudgedSuite;

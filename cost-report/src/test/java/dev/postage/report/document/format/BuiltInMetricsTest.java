@@ -12,7 +12,7 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.section.Verbosity;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.sample.Golden;

@@ -11,7 +11,7 @@ import dev.postage.report.document.flame.Caption;
 import dev.postage.report.document.flame.FlameFormat;
 import dev.postage.report.document.flame.FlameGraph;
 import dev.postage.report.document.flame.LargestGrowth;
-import dev.postage.report.document.section.Verbosity;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.time.Work;
 import dev.postage.report.sample.Estimated;

@@ -4,7 +4,7 @@ import dev.postage.agent.counts.CountsWriter;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.SuiteCost;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.TerminalReport;

@@ -1,0 +1,2 @@
+/** The parts of the help that picocli does not generate. */
+package dev.postage.report.cli.help;

@@ -1,0 +1,116 @@
+package dev.postage.report.cli.init;
+
+import dev.postage.report.cli.session.Benchmarks;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.ScenarioSelection;
+import dev.postage.report.cli.session.Session;
+import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.files.OutputFile;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.StartScript;
+import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
+import dev.postage.report.measure.Request;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Measures a program, prints the result, and writes a configuration whose limits the program meets. */
+public final class ConfigurationStarter {
+    private static final String FILE = "postage.yaml";
+
+    /** Where one run took longer, the usual limit of a minute may be too short on a busier machine. */
+    private static final Duration SLOW = Duration.ofSeconds(15);
+
+    private final Session session;
+    private final Console console;
+
+    public ConfigurationStarter(Session session) {
+        this.session = session;
+        this.console = session.console();
+    }
+
+    /**
+     * Writes {@code postage.yaml} to the working directory, unless the numbers are not exact.
+     *
+     * @param messages N
+     * @param force whether an existing file is replaced
+     * @return the exit code
+     * @throws LaunchException if the JVM cannot be measured
+     * @throws IOException if the file cannot be written
+     */
+    public int write(ScenarioPlan plan, long messages, boolean force)
+            throws LaunchException, IOException, InterruptedException {
+        Path file = target(plan, force);
+        RunSeries series = new RunSeries(List.of(1L, messages, 2 * messages), false, 1);
+        long begin = System.nanoTime();
+        Report report = measure(plan, series);
+        Duration each = Duration.ofNanos((System.nanoTime() - begin)
+                / 4
+                / (plan.isService() ? 1 : report.results().size()));
+        new DocumentWriter(console, false).print(ReportDocument.of(report), false);
+        if (!report.results().stream()
+                .allMatch(result -> result instanceof Judged judged && judged.verdict() instanceof Verdict.Pass)) {
+            console.err()
+                    .println("postage: " + FILE
+                            + " was not written, because these counts are not a reliable basis for limits: see above");
+            return report.exitCode().code();
+        }
+        StarterConfiguration starter = new StarterConfiguration(
+                plan,
+                messages,
+                session.settings().clock(),
+                report.judged().stream().map(Judged::cost).toList());
+        OutputFile.write(file, starter.text(each.compareTo(SLOW) > 0 && !plan.isService()));
+        console.err().println("Wrote " + FILE + ". Run 'postage check' to check its limits.");
+        List<String> variables = starter.variables();
+        if (!variables.isEmpty()) {
+            console.err()
+                    .println("Values that could be secrets were left out. First export " + String.join(", ", variables)
+                            + ", or write the harmless ones into the file.");
+        }
+        return ExitCode.WITHIN_LIMITS.code();
+    }
+
+    private Report measure(ScenarioPlan plan, RunSeries series) throws LaunchException, InterruptedException {
+        if (!BenchmarkSuite.isStartedBy(plan.program())) {
+            return session.report(session.engine(), Request.unjudged(session.timed(plan), series));
+        }
+        ScenarioSelection cases =
+                Benchmarks.selection(Benchmarks.cases(session.timed(plan), console), Expectation.OPEN);
+        return session.report(
+                session.engine(cases.configuration().timeLimit(), Optional.empty(), Optional.empty()),
+                cases.request(ConfiguredScenario::planned, series, Optional.empty(), Judge.withoutBaseline(), false));
+    }
+
+    private Path target(ScenarioPlan plan, boolean force) throws IOException {
+        JavaArguments java = new JavaArguments(plan.program().words());
+        if (java.jar().isEmpty()
+                && StartScript.of(plan.program()).isEmpty()
+                && (java.mainClass().isEmpty() || java.classPath().isEmpty())) {
+            throw new UsageException(
+                    "a configuration can only describe programs that are started with -cp PATH MAIN, -jar FILE or a script");
+        }
+        Path file = console.directory().resolve(FILE);
+        if (Files.exists(file) && !force) {
+            throw new UsageException(
+                    FILE + " already exists: add a scenario to it by hand, or replace it with --force");
+        }
+        OutputFile.require(file);
+        return file;
+    }
+}

@@ -1,0 +1,305 @@
+package dev.postage.report.cli.options;
+
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.Requests;
+import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.launch.Clock;
+import dev.postage.report.launch.Inputs;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Load;
+import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.Secrets;
+import dev.postage.report.launch.Sizes;
+import dev.postage.report.launch.StartScript;
+import dev.postage.report.launch.classpath.IndirectOptions;
+import dev.postage.report.launch.classpath.JavaArguments;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
+import dev.postage.report.measure.MessageCount;
+import dev.postage.report.runs.ThreadFilter;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options for running and counting a program that is given after {@code --}. */
+public final class ProgramOptions {
+
+    public static final List<Long> USUAL = List.of(1L, 1_000L, 2_000L);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Option(
+            names = "--at",
+            paramLabel = "N",
+            split = ",",
+            description = "The number of messages in each run, as two or more ascending numbers. The first run gives"
+                    + " the cold cost; the difference between the last two gives the cost per message."
+                    + " Default: 1,1000,2000; count and upgrade use 1,100,200 if messages are expensive.")
+    private List<Long> givenAt = new ArrayList<>();
+
+    @Option(
+            names = "--sizes",
+            paramLabel = "SIZE",
+            split = ",",
+            description =
+                    "Four or more values for {size}, such as 10,20,40,80, to show how the cost grows with the size of a"
+                            + " message. All other numbers are those of the largest size. --at then defaults to 1,200,400.")
+    private List<String> sizes = new ArrayList<>();
+
+    @Option(names = "--predict", paramLabel = "SIZE", description = "With --sizes: also predict the cost at this size.")
+    private Optional<String> predicted = Optional.empty();
+
+    @Option(
+            names = "--delivery",
+            paramLabel = "SPEC",
+            description = "package.Class#method or @package.Annotation: the method that handles one message; can"
+                    + " be repeated. Postage counts all work on the threads that call it. To count only the method,"
+                    + " use --inside.")
+    private List<String> deliveryPoints = new ArrayList<>();
+
+    @Option(
+            names = "--inside",
+            paramLabel = "METHOD",
+            description = "Count only this method (package.Class#method) and what it calls, not the loop around it; can"
+                    + " be repeated.")
+    private List<String> inside = new ArrayList<>();
+
+    @Option(
+            names = "--follow",
+            description = "With --inside: also count the tasks that these methods hand to executors and new threads.")
+    private boolean follow;
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "GLOB",
+            description = "Classes to exclude from counting; can be repeated.")
+    private List<String> excluded = new ArrayList<>();
+
+    @Option(
+            names = "--threads",
+            paramLabel = "GLOB",
+            description = "Threads to count, by name; can be repeated. Default: all application threads, or"
+                    + " with --delivery only the pools that handle messages.")
+    private List<String> threads = new ArrayList<>();
+
+    @Option(
+            names = "--env",
+            paramLabel = "NAME[=VALUE]",
+            description = "Pass an environment variable to the program, with the given value or its current one; can be"
+                    + " repeated. By default, the program inherits only PATH, HOME and TMPDIR, and runs in UTC"
+                    + " with a UTF-8 locale.")
+    private List<String> variables = new ArrayList<>();
+
+    @Option(
+            names = "--stdin",
+            paramLabel = "FILE",
+            description = "A file that each run reads as its standard input. Default: none.")
+    private Optional<String> standardInput = Optional.empty();
+
+    /** The sizes of the runs; {@link #plan} validates them. Only the default of a program that is not a service may be lowered. */
+    public MessageCount messages() {
+        return isGiven("--at") || isGiven("--load") ? MessageCount.exactly(at()) : MessageCount.atMost(at());
+    }
+
+    private List<Long> at() {
+        if (isGiven("--at")) {
+            return givenAt;
+        }
+        if (isGiven("--load")) {
+            return Requests.deliveries(Load.MESSAGES);
+        }
+        return sizes.isEmpty() ? USUAL : Requests.deliveries(Sizes.MESSAGES);
+    }
+
+    private boolean isGiven(String option) {
+        return command.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /**
+     * How the program is run.
+     *
+     * @param words what was typed after {@code --}
+     */
+    public ScenarioPlan plan(List<String> words, Console console) {
+        ScenarioPlan plan = withSizes(withoutSizes(words, console));
+        checkInputs(plan, console);
+        return plan;
+    }
+
+    private ScenarioPlan withSizes(ScenarioPlan plan) {
+        if (sizes.isEmpty() && predicted.isPresent()) {
+            throw new UsageException("--predict needs measurements to predict from: add --sizes 10,20,40,80");
+        }
+        try {
+            Sizes given = sizes.isEmpty()
+                    ? Sizes.NONE
+                    : Sizes.of(sizes.stream().map(Sizes::parse).toList());
+            given.requireUsedBy(plan);
+            return plan.withSizes(
+                    predicted.map(Sizes::parse).map(given::predicting).orElse(given));
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    private ScenarioPlan withoutSizes(List<String> words, Console console) {
+        String name = name(words, console)
+                .orElseThrow(() -> new UsageException(
+                        "no main class or jar given. After '--', give the arguments that you would pass to 'java', as in: "
+                                + example()));
+        Program program = new Program(words, console.directory(), inputs());
+        Optional<Load> load = load(program);
+        if (load.isEmpty() && StartScript.of(program).isPresent()) {
+            throw new UsageException(
+                    words.get(0) + " is a start script, which only works for a service. Add --load with a"
+                            + " shell command that sends {n} requests, or " + StartScript.INSTEAD);
+        }
+        if (load.isEmpty() && BenchmarkSuite.isStartedBy(program)) {
+            return benchmarks(name, program);
+        }
+        if (load.isEmpty() && !program.mentions(ScenarioPlan.DELIVERIES)) {
+            throw new UsageException(
+                    program.mentions(Load.PORT)
+                            ? "a service needs a load: add --load with a shell command that sends {n} requests"
+                            : "the program's arguments contain no {n}: put it where the program expects the number of messages");
+        }
+        checkAscending();
+        if (load.isPresent()) {
+            return service(name, program, load.get());
+        }
+        if (follow && inside.isEmpty()) {
+            throw new UsageException("--follow needs --inside to name the method whose tasks to follow, as in: --inside"
+                    + " com.example.Import#row --follow");
+        }
+        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
+    }
+
+    /** The plan stands for the benchmarks that JMH's arguments select; see {@link Benchmarks}. */
+    private ScenarioPlan benchmarks(String name, Program jmh) {
+        if (!deliveryPoints.isEmpty() || !inside.isEmpty()) {
+            throw new UsageException(
+                    "--delivery and --inside do not apply to JMH: select benchmarks with a regular expression after its main class or jar");
+        }
+        checkAscending();
+        return new ScenarioPlan(name, jmh, List.of(), List.of(), excluded, chosenThreads(), Clock.WORK, follow);
+    }
+
+    /** Only the commands that can measure a service have its options. */
+    private Optional<Load> load(Program program) {
+        return command.mixins().values().stream()
+                .flatMap(mixin -> mixin.userObject() instanceof LoadOptions options
+                        ? options.of(program).stream()
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    private ScenarioPlan service(String name, Program program, Load load) {
+        for (String option : List.of("--inside", "--follow", "--threads", "--clock")) {
+            if (isGiven(option)) {
+                throw new UsageException(option
+                        + " cannot be combined with --load: a service runs on the real clock, and each request is counted in full."
+                        + " To give a method its own row, name it with --delivery");
+            }
+        }
+        return ScenarioPlan.ofService(name, program, deliveryPoints, excluded, load);
+    }
+
+    /** N, for runs whose last two sizes must be N and 2N. Call {@link #plan} first. */
+    public long middle() {
+        List<Long> at = at();
+        long smaller = at.get(at.size() - 2);
+        if (at.get(at.size() - 1) != 2 * smaller) {
+            throw new UsageException(
+                    "--at " + String.join(",", at.stream().map(String::valueOf).toList())
+                            + " does not work here: the last number must be twice the one before, as in 1,1000,2000");
+        }
+        return smaller;
+    }
+
+    /** The same, if the user has chosen it. */
+    public Optional<Long> givenMiddle() {
+        return isGiven("--at") ? Optional.of(middle()) : Optional.empty();
+    }
+
+    /** Rejects these options for a command that has no program. */
+    public void requireNone() {
+        command.commandLine().getParseResult().matchedOptions().stream()
+                .filter(option -> option.userObject() instanceof Field field
+                        && (field.getDeclaringClass() == ProgramOptions.class
+                                || field.getDeclaringClass() == LoadOptions.class))
+                .findFirst()
+                .ifPresent(option -> {
+                    throw new UsageException(option.longestName()
+                            + " only applies to a program after '--'; for a scenario, set it in the configuration");
+                });
+    }
+
+    /** An example of this command with a program. */
+    String example() {
+        String releases = command.name().equals("upgrade") ? " org.yaml:snakeyaml 2.1 2.3" : "";
+        return command.qualifiedName() + releases + " -- -cp app.jar com.example.Main {n}";
+    }
+
+    private ThreadFilter chosenThreads() {
+        return threads.isEmpty() && inside.isEmpty() && !deliveryPoints.isEmpty()
+                ? ThreadFilter.delivering()
+                : ThreadFilter.of(threads);
+    }
+
+    /** If an argument file names the main class, the first word after it is an argument, which may be a secret. */
+    private static Optional<String> name(List<String> words, Console console) {
+        Optional<String> script = StartScript.of(new Program(words, console.directory()));
+        if (script.isPresent()) {
+            return script.map(StartScript::name);
+        }
+        JavaArguments typed = new JavaArguments(words);
+        Secrets secrets = new Secrets(console.directory());
+        JavaArguments expanded = new JavaArguments(IndirectOptions.expanded(words, console.directory()));
+        secrets.addArguments(expanded.arguments());
+        return typed.mainClass()
+                        .filter(word -> !secrets.hideIn(word).equals(word))
+                        .isPresent()
+                ? expanded.entry()
+                : typed.entry();
+    }
+
+    private Inputs inputs() {
+        try {
+            return Inputs.of(variables, standardInput);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--env " + e.getMessage());
+        }
+    }
+
+    private void checkInputs(ScenarioPlan plan, Console console) {
+        plan.sizes().smaller().forEach(size -> checkInputs(plan.atSize(size), console));
+        for (long number : at()) {
+            Inputs inputs = plan.programFor(number).inputs();
+            try {
+                inputs.environment(console.environment());
+                inputs.file(console.directory());
+            } catch (LaunchException e) {
+                throw new UsageException(e.getMessage());
+            }
+        }
+    }
+
+    private void checkAscending() {
+        List<Long> at = at();
+        boolean ascending = at.size() >= 2 && at.get(0) >= 1;
+        for (int i = 1; i < at.size(); i++) {
+            ascending &= at.get(i - 1) < at.get(i);
+        }
+        if (!ascending) {
+            throw new UsageException(
+                    "--at " + String.join(",", at.stream().map(String::valueOf).toList())
+                            + " is invalid: give two or more positive numbers in ascending order, such as 1,1000,2000");
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package dev.postage.report.cli.options;
+
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cli.session.DocumentWriter.Format;
+import dev.postage.report.cli.session.Gate;
+import dev.postage.report.cli.session.ReportWriter;
+import dev.postage.report.cli.session.Requests;
+import dev.postage.report.cli.session.Session;
+import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.LineRun;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options for limits, baselines, repetitions and output files. */
+@Command(sortOptions = false)
+public final class ReportOptions {
+    private static final int MAX_REPEATS = 1_000;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "GLOB:METRIC<=VALUE",
+            completionCandidates = MetricIdConverter.class,
+            description = {
+                "A limit such as '*:objects<=12', where * matches any program's name; can be repeated.",
+                "METRIC: one of those listed below, per message. Prefix it with 'cold.' for the total of the"
+                        + " one-message run, or with 'run.' for the total of the largest run. VALUE: a maximum"
+                        + " (12), growth over the baseline (+5%%), or +5%%+50 for 5 %% or 50, whichever is"
+                        + " more. Times may have a unit: 2us,"
+                        + " +20%%+50ns."
+            })
+    private List<String> limits = new ArrayList<>();
+
+    @Option(
+            names = "--metric",
+            paramLabel = "METRIC",
+            converter = MetricIdConverter.class,
+            description = "Also count calls(package.Class#method), without setting a limit; can be repeated. All other"
+                    + " metrics are always counted.")
+    private List<MetricId> metrics = new ArrayList<>();
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "NAME",
+            description = "Compare with this baseline. By default, this fails on any extra object, and on growth"
+                    + " above 5 %% in instructions or 25 %% in estimated time. Memory, I/O, SQL and waits are limited"
+                    + " too.")
+    private Optional<String> baseline = Optional.empty();
+
+    @Option(
+            names = "--save-baseline",
+            paramLabel = "NAME",
+            description =
+                    "Save the costs as this baseline: a text file in baselines/, to be committed. If it exists, this also shows what has changed, unless --baseline does.")
+    private Optional<String> savedBaseline = Optional.empty();
+
+    /** An older name of {@code --save-baseline}, which requires that the baseline exists. */
+    @Option(names = "--renew-baseline", paramLabel = "NAME", hidden = true)
+    private Optional<String> renewedBaseline = Optional.empty();
+
+    @Option(
+            names = "--json",
+            paramLabel = "FILE|-",
+            description = "Write the result as JSON; '-' writes it to standard output and the table to standard error.")
+    private Optional<Path> json = Optional.empty();
+
+    @Option(
+            names = "--markdown",
+            paramLabel = "FILE",
+            description = "Write the result as Markdown for a pull request. On GitHub Actions, it is added to the job"
+                    + " summary even without this option.")
+    private Optional<Path> markdown = Optional.empty();
+
+    @Mixin
+    private VerboseOption verbose = new VerboseOption();
+
+    @Option(
+            names = "--ratchet",
+            description = "Exit with code 5 if a cost fell and none grew, as a reminder to save the baseline.")
+    private boolean ratchet;
+
+    @Option(
+            names = "--repeat",
+            paramLabel = "K",
+            description = "Measure each scenario K times; exact counts must be identical every time. Default: 1, or 2"
+                    + " with --prove.")
+    private Optional<Integer> repeat = Optional.empty();
+
+    @Option(
+            names = "--prove",
+            description = "Prove that the counts are exact: repeat every run and require identical counts, and add a"
+                    + " run of 3N messages to check that the cost is linear.")
+    private boolean prove;
+
+    @Option(
+            names = "--lines",
+            negatable = true,
+            description = "Attribute the cost to the source lines of your own code, which takes one or two extra runs."
+                    + " By default this happens when a limit is broken, when a baseline is saved, and for 'postage"
+                    + " report'.")
+    private Optional<Boolean> lines = Optional.empty();
+
+    @Mixin
+    private TimedOption timed = new TimedOption();
+
+    /**
+     * Validates the options and reads the baseline.
+     *
+     * @param plans the scenarios that will be measured
+     * @throws IOException if the baseline cannot be read
+     */
+    public Gate gate(Session session, Baselines baselines, List<ScenarioPlan> plans) throws IOException {
+        // the names of a service's results are only known once it has run
+        List<String> scenarios = plans.stream().anyMatch(ScenarioPlan::isService)
+                ? List.of()
+                : plans.stream().map(ScenarioPlan::name).toList();
+        if (renewedBaseline.isPresent() && (baseline.isPresent() || savedBaseline.isPresent())) {
+            throw new UsageException("--renew-baseline and " + (baseline.isPresent() ? "--baseline" : "--save-baseline")
+                    + " cannot be combined: renewing already compares and saves");
+        }
+        List<ScopedLimit> parsed =
+                limits.stream().map(text -> limit(text, scenarios)).toList();
+        Requests.requireSizes(parsed, plans);
+        Optional<BaselineFile> compared = baseline.isEmpty()
+                ? Optional.empty()
+                : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
+        Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
+        ReportWriter writer = new ReportWriter(
+                verbose.writer(session.console()).to(Format.JSON, json).to(Format.MARKDOWN, markdown),
+                baselines,
+                saved,
+                renewedBaseline.isPresent()
+                        || (compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get())));
+        return new Gate(
+                session,
+                compared,
+                parsed,
+                MetricId.requested(metrics),
+                measurements(),
+                prove,
+                ratchet,
+                timed.isSet(),
+                lineRun(saved.isPresent()),
+                writer);
+    }
+
+    private static boolean replaces(Baselines baselines, String name) throws IOException {
+        baselines.requireWritable(name);
+        return baselines.read(name).exists();
+    }
+
+    private LineRun lineRun(boolean saves) {
+        if (lines.isPresent()) {
+            return lines.get() ? LineRun.ALWAYS : LineRun.NEVER;
+        }
+        return saves ? LineRun.ALWAYS : LineRun.AFTER_FAILURE;
+    }
+
+    private int measurements() {
+        int least = prove ? 2 : 1;
+        int measurements = repeat.orElse(least);
+        if (measurements < least || measurements > MAX_REPEATS) {
+            throw new UsageException("--repeat " + measurements + " is out of range: use a number from " + least
+                    + " to " + MAX_REPEATS + (prove ? ", because a proof compares at least two measurements" : ""));
+        }
+        return measurements;
+    }
+
+    public boolean prove() {
+        return prove;
+    }
+
+    private ScopedLimit limit(String text, Collection<String> scenarios) {
+        ScopedLimit limit = Requests.limit(text, scenarios);
+        if (limit.limit().needsBaseline() && baseline.isEmpty()) {
+            throw new UsageException(
+                    "--limit " + text + " is relative to a baseline, but none was given: add --baseline NAME");
+        }
+        return limit;
+    }
+}

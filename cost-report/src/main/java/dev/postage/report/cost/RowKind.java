@@ -1,9 +1,0 @@
-package dev.postage.report.cost;
-
-/** What a row of a suite stands for. */
-public enum RowKind {
-    TEST,
-    ENDPOINT,
-    LISTENER,
-    JOB
-}

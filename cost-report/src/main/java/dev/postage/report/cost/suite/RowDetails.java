@@ -1,0 +1,52 @@
+package dev.postage.report.cost.suite;
+
+import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.report.runs.Counts;
+
+/**
+ * How the runs of a test, endpoint, listener or job were counted.
+ *
+ * @param kind {@link RowKind#TEST} for every row of a JVM that did not track requests
+ * @param failed whether its runs are the failed requests of another row
+ * @param nested whether any of its runs also counts towards another row
+ * @param continued whether it is the difference of two snapshots, whose lowest and highest costs may be from before the first
+ * @param firstHandedOver the part of its first runs that other threads did, without one-time work
+ * @param laterHandedOver the same for its later runs
+ * @param unfinished whether it is a failed test that was still at work when its JVM exited, so that its cost is a lower bound
+ */
+public record RowDetails(
+        RowKind kind,
+        boolean failed,
+        boolean nested,
+        boolean continued,
+        Counts firstHandedOver,
+        Counts laterHandedOver,
+        boolean unfinished) {
+    /** Ends the name of a row of failed requests. */
+    public static final String FAILED = ServiceCounts.FAILED;
+
+    /** Those of an ordinary test. */
+    public static final RowDetails TEST =
+            new RowDetails(RowKind.TEST, false, false, false, Counts.ZERO, Counts.ZERO, false);
+
+    /** Whether its runs are requests to a service. A listener that tests call directly is treated like a test. */
+    public boolean isRequest() {
+        return kind != RowKind.TEST && !(kind == RowKind.LISTENER && nested);
+    }
+
+    /** Whether other threads have worked for it. */
+    public boolean handsOver() {
+        return firstHandedOver.instructions() > 0 || laterHandedOver.instructions() > 0;
+    }
+
+    RowDetails plus(RowDetails other) {
+        return new RowDetails(
+                kind == RowKind.TEST ? other.kind : kind,
+                failed,
+                nested || other.nested,
+                continued || other.continued,
+                firstHandedOver.plus(other.firstHandedOver),
+                laterHandedOver.plus(other.laterHandedOver),
+                unfinished || other.unfinished);
+    }
+}

@@ -1,0 +1,9 @@
+package dev.postage.report.cost.suite;
+
+/** What a row of a suite stands for. */
+public enum RowKind {
+    TEST,
+    ENDPOINT,
+    LISTENER,
+    JOB
+}

@@ -1,0 +1,101 @@
+package dev.postage.report.cost.suite;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The costs of all tests and requests that ran in one or more JVMs that the user started.
+ *
+ * @param jvms how many JVMs, at least 1
+ * @param fingerprint the conditions that the numbers depend on, which are the same in all JVMs
+ * @param metrics the metrics that were measured, the standard ones first
+ * @param tests sorted by method; at least one
+ * @param paths the cost by call path, starting at each test; empty unless the agent ran with {@code tree=on}
+ * @param runsInPaths how many runs the paths cover; the last snapshot of a killed JVM has no paths
+ * @param failedClasses classes that could not be counted
+ * @param unfinishedFiles the names of counts files that a JVM reserved but never wrote
+ * @param metricProblems by label, a note on each metric whose class only some of the JVMs have
+ * @param uncountedMetrics why built-in metrics are missing from {@code metrics}: sentences for the user, by label
+ * @param leftOut tests whose counts cannot be trusted and which are not among {@code tests}, each with the reason as a clause
+ * @param code the code that the JVMs loaded
+ * @param process empty unless a row is that of a request
+ * @param snapshots the names of the files that were written while their JVMs were still running
+ * @param libraryWarnings the agent's sentences about libraries that it does not support
+ * @param outside the rest of their work; empty unless every counts file has it
+ * @param whyIncomplete the problems that may affect any row, as sentences that name the code or file
+ */
+public record SuiteCost(
+        int jvms,
+        Fingerprint fingerprint,
+        List<MetricId> metrics,
+        List<TestCost> tests,
+        CallTree paths,
+        long runsInPaths,
+        List<Coverage.Uncounted> failedClasses,
+        List<String> unfinishedFiles,
+        SortedMap<String, String> metricProblems,
+        SortedMap<String, String> uncountedMetrics,
+        SortedMap<MethodKey, String> leftOut,
+        ProjectCode code,
+        Optional<ProcessCost> process,
+        List<String> snapshots,
+        List<String> libraryWarnings,
+        Optional<OutsideWork> outside,
+        List<String> whyIncomplete) {
+
+    /** Whether the rows can be saved and can pass a limit. */
+    public boolean isComplete() {
+        return whyIncomplete.isEmpty();
+    }
+
+    /** What each of the project's methods and each library cost in all tests together, without callees and one-time work. */
+    public Map<MethodKey, Counts> methodCosts() {
+        return methodCosts(tests);
+    }
+
+    /** The same for some of the rows. */
+    public static Map<MethodKey, Counts> methodCosts(List<TestCost> tests) {
+        Map<MethodKey, Counts> costs = new HashMap<>();
+        tests.stream()
+                .flatMap(test -> test.details().stream())
+                .forEach(details -> details.uses().forEach(use -> costs.merge(use.code(), use.cost(), Counts::plus)));
+        return costs;
+    }
+
+    /** Whether any row is a test. */
+    public boolean hasTests() {
+        return tests.stream().anyMatch(test -> test.row().kind() == RowKind.TEST);
+    }
+
+    /** The same suite with other rows. */
+    public SuiteCost withTests(List<TestCost> rows) {
+        return new SuiteCost(
+                jvms,
+                fingerprint,
+                metrics,
+                rows,
+                paths,
+                runsInPaths,
+                failedClasses,
+                unfinishedFiles,
+                metricProblems,
+                uncountedMetrics,
+                leftOut,
+                code,
+                process,
+                snapshots,
+                libraryWarnings,
+                outside,
+                whyIncomplete);
+    }
+}

@@ -1,0 +1,168 @@
+package dev.postage.report.cost.suite;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The cost of one row of a suite: a test with all that it calls or hands over, or a kind of request. Its first run in each JVM is its cold
+ * cost, and all later runs are its steady cost.
+ *
+ * @param method the method under its source name, in the class of the object that ran it. An endpoint has only a name
+ * @param jvmName the method's name in the class file, which older baselines and limits may use
+ * @param thrown how many runs ended with an exception
+ * @param first the first run in each JVM, which includes one-time work such as class loading
+ * @param later all other runs; empty if it ran only once in each JVM
+ * @param details empty if the agent of an earlier release counted any of its runs
+ * @param ownThread the same test without the work of other threads; empty for a request, and if this cost leaves that work out too
+ */
+public record TestCost(
+        MethodKey method,
+        String jvmName,
+        long thrown,
+        RunCosts first,
+        Optional<RunCosts> later,
+        Optional<TestDetails> details,
+        RowDetails row,
+        Optional<TestCost> ownThread) {
+
+    /** A request, or a test on its own thread. */
+    public TestCost(
+            MethodKey method,
+            String jvmName,
+            long thrown,
+            RunCosts first,
+            Optional<RunCosts> later,
+            Optional<TestDetails> details,
+            RowDetails row) {
+        this(method, jvmName, thrown, first, later, details, row, Optional.empty());
+    }
+
+    /** A test without the work of other threads, or a whole request. */
+    public TestCost onOwnThread() {
+        return ownThread.orElse(this);
+    }
+
+    /** Whether it is a test that has ended with an unexpected exception. */
+    public boolean isFailing() {
+        return row.kind() == RowKind.TEST
+                && thrown > 0
+                && details.filter(TestDetails::expectsException).isEmpty();
+    }
+
+    /** Whether it is a test that has handed over work which this cost leaves out. */
+    public boolean lacksHandedOver() {
+        return row.kind() == RowKind.TEST && row.handsOver() && ownThread.isEmpty();
+    }
+
+    /** The names that limits and baselines may use: {@code package.Class.method} by source name, then by JVM name. */
+    public List<String> names() {
+        return List.of(nameOf(method), nameOf(new MethodKey(method.className(), jvmName, "")));
+    }
+
+    /** The name of a row, such as {@code shop.TillTest.adds} or {@code POST /orders}. */
+    public static String nameOf(MethodKey row) {
+        return row.className().isEmpty() ? row.name() : row.className() + "." + row.name();
+    }
+
+    /** The lowest value of each metric in any run, whichever came first. The mean stands in for it if it is unknown. */
+    public Counts cheapest() {
+        RunCosts all = allRuns();
+        return row.continued() ? all.total().map(total -> total / all.runs()) : all.lowest();
+    }
+
+    /** The first and the later runs together. */
+    public RunCosts allRuns() {
+        return later.map(first::plus).orElse(first);
+    }
+
+    /** The same listener with totals that leave out the work of other threads. */
+    public TestCost withoutHandedOver() {
+        return new TestCost(
+                method,
+                jvmName,
+                thrown,
+                first.without(row.firstHandedOver()),
+                later.map(runs -> runs.without(row.laterHandedOver())),
+                details,
+                row);
+    }
+
+    /** The same row without its later runs. */
+    public TestCost onlyFirstRuns() {
+        return new TestCost(method, jvmName, thrown, first, Optional.empty(), details, row);
+    }
+
+    /** The phase that stands in for the requested one: a test without later runs has only a cold cost. */
+    public Phase available(Phase requested) {
+        return later.isPresent() ? requested : Phase.COLD;
+    }
+
+    /** The totals of the first runs ({@link Phase#COLD}) or the later ones, without one-time work. */
+    public Counts own(Phase phase) {
+        return runs(phase)
+                .total()
+                .minus(details.map(known -> known.oneTime(phase)).orElse(Counts.ZERO));
+    }
+
+    /** The same for all runs together. */
+    public Counts ownInAllRuns() {
+        return later.isEmpty() ? own(Phase.COLD) : own(Phase.COLD).plus(own(Phase.STEADY));
+    }
+
+    /**
+     * The part of {@link #own} that is in the project's code and its libraries, in the standard metrics. The agent adds
+     * it up over all runs, so the first and the later ones are taken to have the same share.
+     */
+    public Counts outsideJdk(Phase phase) {
+        Counts used = details.stream()
+                .flatMap(known -> known.uses().stream())
+                .map(TestDetails.Use::cost)
+                .reduce(Counts.ZERO, Counts::plus);
+        Counts all = ownInAllRuns();
+        return MetricId.standard().stream()
+                .map(metric -> metric.counts(
+                        Math.round((double) metric.of(own(phase)) * metric.of(used) / Math.max(1, metric.of(all)))))
+                .reduce(Counts.ZERO, Counts::plus);
+    }
+
+    /** The runs of the phase that is {@linkplain #available available}. */
+    public RunCosts runs(Phase phase) {
+        return phase == Phase.COLD ? first : later.orElse(first);
+    }
+
+    /**
+     * Adds the runs of the same test in another JVM.
+     *
+     * @throws ArithmeticException if a sum exceeds 64 bits
+     */
+    public TestCost plus(TestCost other) {
+        if (ownThread.isPresent() != other.ownThread.isPresent()) {
+            return onOwnThread().plus(other.onOwnThread());
+        }
+        Optional<RunCosts> allLater =
+                Stream.concat(later.stream(), other.later.stream()).reduce(RunCosts::plus);
+        return new TestCost(
+                method,
+                jvmName,
+                thrown + other.thrown,
+                first.plus(other.first),
+                allLater,
+                details.flatMap(these -> other.details.map(these::plus)),
+                row.plus(other.row),
+                ownThread.map(own -> own.plus(other.onOwnThread())));
+    }
+
+    /** Whether it is a request, or a test that uses other threads, waits or sockets. */
+    public boolean dependsOnTiming() {
+        return row.isRequest()
+                || row.handsOver()
+                || Stream.of(MetricType.WAITS, MetricType.SOCKET_WRITES)
+                        .anyMatch(metric -> own(available(Phase.STEADY)).extra(metric.key()) > 0);
+    }
+}

@@ -1,0 +1,2 @@
+/** The sections that set two commits, releases or baselines side by side. */
+package dev.postage.report.document.section.comparison;

@@ -1,0 +1,145 @@
+package dev.postage.report.document.section.diagnosis;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.size.Complexity;
+import dev.postage.report.cost.size.Curve;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SizeDetails;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.section.size.SizeDiagnosis;
+import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** What to do after a breach, in the terms of the command or test that found it. */
+public final class Advice {
+    private Advice() {}
+
+    /** How to accept the cost of a scenario that broke a limit. */
+    public static Optional<String> toAccept(ReportDocument report, Measured measured) {
+        List<Limit> broken =
+                Breaches.ranked(measured).stream().map(LimitCheck::limit).toList();
+        String renewal = measured.comesFromTest()
+                ? "update the baseline with -Dpostage.cost=save-baseline"
+                : "save baseline " + measured.judgement().baselineName() + " again";
+        Function<Limit, String> allowance = limit -> limit.complexity().isPresent()
+                ? allowClass(measured, limit)
+                : "let each metric grow by some amount N, as in --limit '*:"
+                        + limit.measure().displayName() + "<=+0%+N'";
+        return toAccept(
+                report,
+                broken,
+                report.upgrade().isPresent() ? allowance : limit -> renewal,
+                measured.comesFromTest() ? " in @MessageCost" : "");
+    }
+
+    private static String allowClass(Measured measured, Limit limit) {
+        List<LimitCheck> broken = Breaches.ranked(measured);
+        Complexity actual = broken.stream()
+                .filter(check -> check.limit().equals(limit))
+                .flatMap(check -> check.classes().stream())
+                .map(LimitCheck.Classes::actual)
+                .findFirst()
+                .orElse(Complexity.EXPONENTIAL);
+        return (broken.size() == 1 ? "allow it with" : "replace each broken limit, as in") + " --limit '*:"
+                + limit.measure().displayName() + "<=" + actual.key() + "'";
+    }
+
+    /** The same for the suites of a report, given their broken limits in the order in which it shows them. */
+    public static Optional<String> toAcceptSuites(ReportDocument report, List<TestSuite.Check> shown) {
+        List<Limit> broken =
+                shown.stream().flatMap(check -> check.limit().stream()).toList();
+        if (report.upgrade().isPresent()) {
+            // a limit for '*' would loosen the gate for every other test too
+            return toAccept(
+                    report,
+                    broken,
+                    limit -> "allow it with --limit 'TEST:" + limit.measure().displayName() + "<=+N%'",
+                    "");
+        }
+        // a save only rewrites the entries that break the limits which it is given
+        boolean own =
+                broken.stream().anyMatch(limit -> limit.needsBaseline() && !(limit.origin() instanceof Origin.BuiltIn));
+        return toAccept(report, broken, limit -> "save the baseline again" + (own ? " with the same --limit" : ""), "");
+    }
+
+    /** No option sets the limit on a suite's background threads. */
+    public static Optional<String> toAcceptRemainder(ReportDocument report) {
+        return Optional.of("If this cost is intended, save the baseline again.")
+                .filter(any -> report.upgrade().isEmpty());
+    }
+
+    /** Empty if {@code AcceptSections} says it all. */
+    private static Optional<String> toAccept(
+            ReportDocument report, List<Limit> broken, Function<Limit, String> acceptGrowth, String place) {
+        if (!new Account(report).acceptances().isEmpty()) {
+            return Optional.of("A commit message cannot accept a cost above a fixed limit. Change that limit" + place
+                            + ".")
+                    .filter(any -> !broken.stream().allMatch(Limit::needsBaseline));
+        }
+        List<String> steps = new ArrayList<>();
+        broken.stream()
+                .filter(Limit::needsBaseline)
+                .findFirst()
+                .map(acceptGrowth)
+                .ifPresent(steps::add);
+        if (steps.isEmpty() || !broken.stream().allMatch(Limit::needsBaseline)) {
+            boolean onClasses = !broken.isEmpty()
+                    && broken.stream()
+                            .allMatch(limit ->
+                                    limit.needsBaseline() || limit.complexity().isPresent());
+            steps.add((onClasses
+                            ? "change the limit to the new class"
+                            : steps.isEmpty() ? "raise the limit" : "raise the fixed limit")
+                    + place);
+        }
+        return Optional.of("If this cost is intended, " + String.join(" and ", steps) + ".");
+    }
+
+    /** How to get a flame graph; empty for a test or an upgrade, which {@code postage flame} cannot measure again. */
+    static Optional<String> toSeeCallers(ReportDocument report, Measured measured) {
+        return report.upgrade().isPresent() || measured.comesFromTest()
+                ? Optional.empty()
+                : Optional.of(flameCommand(measured));
+    }
+
+    private static String flameCommand(Measured measured) {
+        Optional<Curve> superlinear = SizeDiagnosis.worseClasses(measured).stream()
+                .map(SizeDiagnosis.WorseClass::curve)
+                .filter(curve -> curve.atLeast().isWorseThan(Complexity.LINEAR))
+                .findFirst();
+        if (superlinear.isPresent()) {
+            return "To see the call paths that grow faster than linearly, run postage flame --metric '"
+                    + SizeDetails.metric(superlinear.get()).displayName() + "' with the same sizes.";
+        }
+        List<MetricId> broken = MetricFormatter.broken(measured);
+        if (broken.stream().anyMatch(id -> id.type().isBackground())) {
+            return "To see the call paths, count all threads and run postage flame --by-thread.";
+        }
+        if (broken.stream().allMatch(id -> id.type().isRetained())) {
+            return "To see where the retained objects are allocated, run postage flame --metric objects with the same"
+                    + " scenario or program.";
+        }
+        // time follows the counts, so it is only worth drawing if no count broke its limit
+        String metric = broken.stream()
+                .filter(id -> !MetricId.standard().contains(id) && !id.type().isRetained())
+                .filter(id -> !id.type().isTime() || broken.size() == 1)
+                .findFirst()
+                .map(id -> " --metric '" + id.label() + "'")
+                .orElse("");
+        if (measured.before().isEmpty()) {
+            return "To see the call paths, run postage flame" + metric + " with the same scenario or program.";
+        }
+        String baseline = measured.judgement().baselineName();
+        return "To see the call paths that grew, run postage flame ..." + metric + " --save-baseline " + baseline
+                + " on the old code, then postage flame ..." + metric + " --baseline " + baseline + " on the new code.";
+    }
+}

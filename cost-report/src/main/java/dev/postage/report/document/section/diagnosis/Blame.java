@@ -1,0 +1,135 @@
+package dev.postage.report.document.section.diagnosis;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.SourceLines;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.section.table.MethodTables;
+import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.LineFormatter;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.Culprits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Names the lines that explain most of the growth, right below the headline of a failure or a notice.
+ *
+ * @param culprits those of the steady cost or of the cold start
+ */
+record Blame(Measured measured, Culprits culprits) {
+    /** What a terminal line has left for the names on a path. */
+    private static final int PATH_WIDTH = 110;
+
+    private static final String CALLS = " > ";
+
+    /** A second line is named with the first if it has one part in this many of the first's growth. */
+    private static final int RIVAL_DIVISOR = 3;
+
+    static Blame of(Measured measured) {
+        return new Blame(measured, measured.culprits());
+    }
+
+    /** The line behind a cold start that has a notice, or that broke a limit along with the steady cost. */
+    static Content atStartup(Measured measured) {
+        Culprits startup = measured.sourceLines().flatMap(SourceLines::startup).orElse(Culprits.NONE);
+        List<String> named =
+                of(measured).named().stream().map(LineCost::position).toList();
+        if (startup.lines().stream().limit(1).anyMatch(line -> named.contains(line.position()))) {
+            return new Content();
+        }
+        Blame blame = new Blame(measured, startup);
+        if (startup.lines().isEmpty()
+                || (startup.compared() && Breaches.ranked(measured).isEmpty())) {
+            return blame.opening();
+        }
+        Text introduction = Text.of(startup.compared() ? "At startup, " : "The likeliest line at startup: ");
+        return new Content()
+                .add(new Block.Paragraph(
+                        introduction.then(blame.text(startup.lines().get(0)))));
+    }
+
+    /** One or two lines, and the call path of the first. Empty unless they are known to have grown. */
+    Content opening() {
+        List<LineCost> named = named();
+        Content content = new Content();
+        named.forEach(line -> {
+            content.add(new Block.Paragraph(text(line)));
+            if (line.equals(named.get(0))) {
+                List<String> below = line.callees().stream()
+                        .dropWhile(name -> (line.description() + " ").contains(" " + name + " "))
+                        .toList();
+                content.indented(path("via ", line.callers(), true).add(path("into ", below, false)));
+            }
+        });
+        return content;
+    }
+
+    /** Whether the lines come from two call trees, and so show where the versions part. */
+    boolean hasPaths() {
+        return culprits.lines().stream()
+                .anyMatch(line -> !line.callers().isEmpty() || !line.callees().isEmpty());
+    }
+
+    /** The lines that the {@link #opening} leaves out. */
+    List<Text> rest() {
+        List<LineCost> named = named();
+        return ranked().stream()
+                .filter(line -> !named.contains(line))
+                .map(this::text)
+                .toList();
+    }
+
+    List<LineCost> named() {
+        List<LineCost> ranked = culprits.compared() ? ranked() : List.of();
+        MetricId metric = LineFormatter.leadingMetric(measured, culprits);
+        // if another metric leads, the line behind the work is the second one
+        MetricId second = !culprits.cold() && MetricFormatter.broken(measured).contains(Metric.INSTRUCTIONS)
+                ? Metric.INSTRUCTIONS
+                : metric;
+        Stream<LineCost> rivals = Stream.of(second, metric)
+                .flatMap(each -> MethodTables.largestFirst(ranked, LineCost::counts, each).stream()
+                        .filter(line -> each.of(line.counts())
+                                > Math.max(0, each.of(ranked.get(0).counts()) / RIVAL_DIVISOR)));
+        return Stream.concat(ranked.stream().limit(1), rivals)
+                .distinct()
+                .limit(2)
+                .toList();
+    }
+
+    private List<LineCost> ranked() {
+        return culprits.cold()
+                ? culprits.lines()
+                : MethodTables.largestFirst(culprits.lines(), LineCost::counts, Breaches.leadingMetric(measured));
+    }
+
+    private Text text(LineCost line) {
+        Text text = Text.code(line.position()).then(LineFormatter.afterPosition(measured, culprits, line));
+        return line.mostlyAt()
+                .map(other -> text.then(", mostly where ")
+                        .then(Text.code(other.position()))
+                        .then(other.description().isEmpty() ? " runs" : LineFormatter.description(other)))
+                .orElse(text);
+    }
+
+    /** A long path keeps the methods next to the line, and the last two: the last is often a general JDK method. */
+    private static Content path(String introduction, List<String> methods, boolean endsAtLine) {
+        List<String> shown = methods;
+        for (int cut = 1; cut < methods.size() - 1 && PlainText.width(String.join(CALLS, shown)) > PATH_WIDTH; cut++) {
+            int from = endsAtLine ? 0 : Math.max(1, methods.size() - 2 - cut);
+            shown = new ArrayList<>(methods);
+            shown.subList(from, from + cut).clear();
+            shown.add(from, "...");
+        }
+        return shown.isEmpty()
+                ? new Content()
+                : new Content()
+                        .add(new Block.Paragraph(Text.of(introduction).then(Text.code(String.join(CALLS, shown)))));
+    }
+}

@@ -1,0 +1,109 @@
+package dev.postage.report.document.section.diagnosis;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.size.SizeDiagnosis;
+import dev.postage.report.document.section.size.SizeSections;
+import dev.postage.report.document.section.table.ItemTables;
+import dev.postage.report.document.section.table.LimitSections;
+import dev.postage.report.document.section.table.MethodTables;
+import dev.postage.report.document.section.table.Sides;
+import dev.postage.report.document.section.table.TimeTables;
+import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.Headline;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.LimitCheck;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Opens the report of a breach: what got worse, where, and what to do next. */
+public final class FailureSection {
+    private FailureSection() {}
+
+    /** @param verbose whether SQL statements are shown in full */
+    public static Section of(ReportDocument report, boolean verbose) {
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            List<LimitCheck> broken = Breaches.ranked(measured);
+            if (!broken.isEmpty()) {
+                Content limits = Diagnosis.of(measured)
+                        .gap()
+                        .add(LimitSections.broken(broken, Sides.of(report, measured), SizeSections.atSize(measured)))
+                        .add(Diagnosis.sideEffects(measured));
+                Breaches.widened(broken).ifPresent(limits::explanation);
+                content.add(new Block.Subsection(
+                        measured.name(),
+                        Headline.of(measured),
+                        limits.add(where(report, measured, verbose)).blocks()));
+            }
+        }
+        List<String> advice = breaches(report)
+                .flatMap(measured -> Advice.toAccept(report, measured).stream())
+                .distinct()
+                .toList();
+        if (!advice.isEmpty()) {
+            advice.forEach(content.gap()::paragraph);
+        }
+        return new Section(Text.of("Broken limits").in(Tone.BAD), "", false, Prominence.PROBLEM, content.blocks());
+    }
+
+    /** The paths, statements or types behind a breach, and its source lines. If no line can be blamed, the methods that grew most. */
+    public static Content where(ReportDocument report, Measured measured, boolean verbose) {
+        if (measured.verdict() != Word.BREACH) {
+            return new Content();
+        }
+        return SizeDiagnosis.gain(measured)
+                .add(LeakHolders.paths(measured))
+                .add(new ItemTables(verbose).explainBreach(measured, Sides.of(report, measured)))
+                .add(brokeOnlyTime(measured) ? TimeTables.explainBreach(measured) : new Content())
+                .add(needsMethods(measured) ? MethodTables.explainBreach(measured) : new Content())
+                .add(
+                        SizeDiagnosis.explainsAll(measured)
+                                ? SizeDiagnosis.furtherLines(measured)
+                                : LineSections.culprits(measured));
+    }
+
+    /** What {@link #where} leaves out. */
+    public static Section details(ReportDocument report) {
+        Content content = new Content();
+        breaches(report).forEach(measured -> {
+            Content details = new Content()
+                    .add(brokeOnlyTime(measured) ? new Content() : TimeTables.explainBreach(measured))
+                    .add(needsMethods(measured) ? new Content() : MethodTables.explainBreach(measured))
+                    .add(MethodTables.ownMethodsAndTypes(measured));
+            Advice.toSeeCallers(report, measured).ifPresent(details::paragraph);
+            if (!details.isEmpty()) {
+                content.subsection(measured.name(), details);
+            }
+        });
+        return content.toSection("More on the broken limits", Tone.STRONG, Prominence.DETAIL);
+    }
+
+    private static Stream<Measured> breaches(ReportDocument report) {
+        return report.measured().stream().filter(measured -> measured.verdict() == Word.BREACH);
+    }
+
+    private static boolean brokeOnlyTime(Measured measured) {
+        return MetricFormatter.broken(measured).equals(List.of(MetricId.time()));
+    }
+
+    private static boolean needsMethods(Measured measured) {
+        if (SizeDiagnosis.explainsAll(measured)) {
+            return false;
+        }
+        Culprits culprits = measured.culprits();
+        // lines that are merely expensive say less than a method that is known to have grown
+        return culprits.lines().isEmpty()
+                || culprits.incomplete()
+                || (!culprits.compared() && !measured.grown().isEmpty());
+    }
+}

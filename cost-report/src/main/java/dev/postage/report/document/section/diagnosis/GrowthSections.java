@@ -1,0 +1,66 @@
+package dev.postage.report.document.section.diagnosis;
+
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.GrowthFormatter;
+import dev.postage.report.verdict.LargeGrowth;
+import java.util.List;
+
+/** The large growth that the limits of no row have caught: in startup, in the remainder, or in a metric without a limit. */
+public final class GrowthSections {
+    private GrowthSections() {}
+
+    /** The notices open a report that passes, and follow the failures of any other. */
+    public static Section notices(ReportDocument report, boolean passed) {
+        Content content = new Content();
+        report.measured().forEach(measured -> content.add(notices(measured)));
+        content.add(ofSuites(report, false));
+        return content.toSection("Large growth", Tone.WARNING, passed ? Prominence.LEAD : Prominence.FINDING)
+                .withRemark("which does not fail the build");
+    }
+
+    public static Content notices(Measured measured) {
+        return items(measured.name() + ": ", measured.metricDetails().notices())
+                .indented(SharedLocks.readLocks(measured))
+                .indented(Breaches.ranked(measured).isEmpty() ? Blame.atStartup(measured) : new Content());
+    }
+
+    /** The growth outside the rows of all suites that fails, or else that which does not. */
+    public static Content ofSuites(ReportDocument report, boolean failing) {
+        Content content = new Content();
+        for (TestSuite suite : report.suites()) {
+            content.add(items(
+                    suite.label()
+                            .filter(any -> report.suites().size() > 1)
+                            .map(label -> label + ": ")
+                            .orElse(""),
+                    suite.checked().outside().stream()
+                            .filter(growth -> growth.fails() == failing)
+                            .toList()));
+        }
+        return content;
+    }
+
+    private static Content items(String label, List<LargeGrowth> all) {
+        return new Content()
+                .items(GrowthFormatter.byPart(all).stream()
+                        .map(grown ->
+                                Text.of(label + GrowthFormatter.sentence(grown)).then(site(grown.get(0))))
+                        .toList());
+    }
+
+    private static Text site(LargeGrowth growth) {
+        return growth.site()
+                .map(site -> Text.of(" The likely cause is ")
+                        .then(Text.code(GrowthFormatter.name(site)))
+                        .then("."))
+                .orElse(Text.EMPTY);
+    }
+}

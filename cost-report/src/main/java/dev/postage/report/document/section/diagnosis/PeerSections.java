@@ -1,0 +1,150 @@
+package dev.postage.report.document.section.diagnosis;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.BlockedTime;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.PeerDetails;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.table.ItemTables;
+import dev.postage.report.document.section.table.ServiceRows;
+import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.Durations;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.ItemGrowth;
+import dev.postage.report.verdict.LimitCheck;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a report says about socket options and the time that messages were blocked on peers. */
+public final class PeerSections {
+    private static final int MAX_ROWS = 5;
+
+    /** What is left of the line that opens a failure. */
+    private static final int ROOM_FOR_STATEMENT = 44;
+
+    private PeerSections() {}
+
+    /** Opens a failure that is due to an option or to waiting. */
+    static List<Text> diagnosis(Measured measured) {
+        List<LimitCheck> broken = measured.judgement().limits(LimitCheck.Outcome.BROKEN).stream()
+                .filter(check -> check.limit().measure().phase() == Phase.STEADY)
+                .toList();
+        Stream<Text> delayed = broken.stream()
+                .filter(check -> check.limit().measure().id().type() == MetricType.SOCKET_WRITES_DELAYED)
+                .map(check -> delayedWrites(measured, check));
+        Stream<Text> blocked = broken.stream()
+                .filter(check -> check.limit().measure().id().type().isMeasured())
+                .map(check -> blocked(measured, check));
+        return Stream.concat(delayed.limit(1), blocked.limit(1)).toList();
+    }
+
+    private static Text delayedWrites(Measured measured, LimitCheck check) {
+        boolean corked = measured.metricDetails()
+                .peers()
+                .filter(peers -> isCorked(peers.options()) && !isCorked(peers.earlierOptions()))
+                .isPresent();
+        String writes = Numbers.brief(Numbers.value(check.actual()));
+        return Text.code(corked ? "TCP_CORK" : "TCP_NODELAY")
+                .then(Text.of((corked ? " is on" : " is off") + " for " + writes
+                        + (writes.equals("1") ? " write" : " writes") + " per message, so TCP may hold data back for "
+                        + (corked ? "up to 200 ms." : "40 ms or more.")));
+    }
+
+    private static boolean isCorked(List<String> options) {
+        return options.stream().anyMatch(kind -> kind.contains("TCP_CORK"));
+    }
+
+    private static Text blocked(Measured measured, LimitCheck check) {
+        Optional<ItemGrowth> peer = grownMost(measured, BlockedTime.ON_PEERS);
+        Text time = Text.of(
+                Breaches.ranked(measured).get(0).limit().measure().id().type().isMeasured()
+                        ? "That time was measured with a clock"
+                        : "A message is blocked for " + duration(check.actual())
+                                + check.before()
+                                        .map(before -> " instead of " + duration(before))
+                                        .orElse("") + " (measured)");
+        return grownMost(measured, BlockedTime.ON_SQL)
+                .filter(statement ->
+                        2 * statement.more() >= peer.map(ItemGrowth::more).orElse(0L))
+                .map(statement -> Text.of(", waiting for ")
+                        .then(Text.code(PlainText.shortened(statement.item(), ROOM_FOR_STATEMENT))))
+                .or(() -> peer.map(grown -> Text.of(", waiting for ").then(Text.code(grown.item()))))
+                .map(time::then)
+                .orElse(time);
+    }
+
+    private static Optional<ItemGrowth> grownMost(Measured measured, MetricId metric) {
+        return measured.metricDetails().grownItems().stream()
+                .filter(item -> item.metric().equals(metric))
+                .findFirst();
+    }
+
+    /** A note if connections have other options than in the baseline. Merely adding or removing a connection earns none. */
+    public static List<String> changedOptions(Measured measured) {
+        return measured.metricDetails().peers().stream()
+                .filter(peers -> !peers.options().containsAll(peers.earlierOptions())
+                        && !peers.earlierOptions().containsAll(peers.options()))
+                .map(peers -> measured.name() + ": socket options changed from "
+                        + onlyIn(peers.earlierOptions(), peers.options()) + " to "
+                        + onlyIn(peers.options(), peers.earlierOptions()) + ".")
+                .toList();
+    }
+
+    private static String onlyIn(List<String> kinds, List<String> others) {
+        return PlainText.abridged(
+                kinds.stream().filter(kind -> !others.contains(kind)).toList(), ", ", 2, "option");
+    }
+
+    /** @param verbose whether every peer and statement is listed */
+    public static Section details(ReportDocument report, boolean verbose) {
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            measured.metricDetails()
+                    .peers()
+                    .ifPresent(peers -> content.labelled(
+                            measured.name(),
+                            new Content()
+                                    .labelled(
+                                            "Connections:",
+                                            ServiceRows.wholeOf(report, measured)
+                                                            .isPresent()
+                                                    ? List.of()
+                                                    : peers.options())
+                                    .labelled(
+                                            "Time blocked per message, measured on this machine and not exact:",
+                                            times(peers, BlockedTime.ON_PEERS, verbose))
+                                    .labelled(
+                                            "Of that, during SQL statements:",
+                                            times(peers, BlockedTime.ON_SQL, verbose))));
+        }
+        return content.toSection("Peers", Tone.STRONG, Prominence.DETAIL);
+    }
+
+    private static Content times(PeerDetails peers, MetricId metric, boolean verbose) {
+        Table table = Table.light();
+        table.header().numbers("blocked").text(metric.equals(BlockedTime.ON_SQL) ? "statement" : "peer");
+        peers.blocked().stream()
+                .filter(item -> item.metric().equals(metric))
+                .forEach(item ->
+                        table.row().numbers(duration(item.steady())).add(Cell.code(ItemTables.shortened(item.item()))));
+        return table.rows().isEmpty()
+                ? new Content()
+                : new Content().firstRows(table, verbose ? Integer.MAX_VALUE : MAX_ROWS);
+    }
+
+    private static String duration(Amount micros) {
+        return Durations.of(Numbers.value(micros).movePointRight(3));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.postage.report.document.section.diagnosis;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.BackgroundCost;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.table.Cells;
+import dev.postage.report.document.text.MethodNames;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.ThreadNotes;
+import dev.postage.report.verdict.MethodGrowth;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Names the method behind growth that no line of a handler shows, usually because it is on another thread. */
+public final class ThreadGrowth {
+    private ThreadGrowth() {}
+
+    /** The sentence that opens such a failure. */
+    public static List<Text> of(Measured measured) {
+        List<MetricId> broken = MetricFormatter.broken(measured);
+        if (background(broken).isPresent()) {
+            return List.of(uncounted(measured, background(broken).get()));
+        }
+        return broken.contains(Metric.INSTRUCTIONS)
+                ? outsideLines(measured).or(() -> withoutLines(measured)).stream()
+                        .toList()
+                : List.of();
+    }
+
+    /** Growth on uncounted threads that broke no limit. It precedes the costs, which may look like a saving. */
+    public static Section withinLimits(ReportDocument report) {
+        Content content = new Content();
+        for (Measured measured : report.measured()) {
+            measured.metricDetails()
+                    .movement()
+                    .flatMap(movement -> background(movement.higher()))
+                    .filter(any -> background(MetricFormatter.broken(measured)).isEmpty())
+                    .ifPresent(metric -> content.subsection(
+                            measured.name(), new Content().add(new Block.Paragraph(uncounted(measured, metric)))));
+        }
+        return content.toSection("More work on other threads", Tone.WARNING, Prominence.LEAD);
+    }
+
+    private static Optional<MetricId> background(List<MetricId> metrics) {
+        return Stream.of(BackgroundCost.METRIC, BackgroundCost.BYTES)
+                .filter(metrics::contains)
+                .findFirst();
+    }
+
+    private static Text uncounted(Measured measured, MetricId metric) {
+        String amount = "Uncounted threads " + (metric.equals(BackgroundCost.BYTES) ? "allocate " : "run ")
+                + MetricWords.named(
+                        BackgroundCost.counterpart(metric),
+                        Numbers.perMessage(measured.steady().of(metric)))
+                + " per message"
+                + MetricFormatter.before(measured, metric)
+                        .map(before -> ", compared with " + Numbers.perMessage(before) + " before")
+                        .orElse("")
+                + ".";
+        return measured.metricDetails().otherPools().stream()
+                .sorted(Comparator.comparingLong(
+                        pool -> -BackgroundCost.counterpart(metric).of(pool.work())))
+                .limit(1)
+                .flatMap(pool -> pool.busiestMethod().stream()
+                        .map(method -> Text.code(MethodNames.shortened(method))
+                                .then(" keeps ")
+                                .then(Text.code(ThreadNotes.name(pool.name())))
+                                .then(" busy. ")))
+                .findFirst()
+                .orElse(Text.EMPTY)
+                .then(amount);
+    }
+
+    /** A loop that a counted thread entered before the first message has no lines. It is named if it alone doubles the cost. */
+    private static Optional<Text> outsideLines(Measured measured) {
+        Optional<Amount> before = MetricFormatter.before(measured, Metric.INSTRUCTIONS);
+        if (before.isEmpty() || !measured.culprits().incomplete()) {
+            return Optional.empty();
+        }
+        return measured.grown().stream()
+                .filter(growth -> growth.more().instructions() > before.get().difference())
+                .filter(growth ->
+                        !Owners.standard().ownerOf(growth.method().className()).equals(Owners.JDK))
+                .findFirst()
+                .map(growth -> sentence(growth, measured));
+    }
+
+    /** The table of methods may have room only for those of the JDK, so the program's own is named first. */
+    private static Optional<Text> withoutLines(Measured measured) {
+        Stream<MethodGrowth> outsideLibraries = measured.grown().stream()
+                .filter(growth ->
+                        Owners.standard().ownerOf(growth.method().className()).equals(Owners.APPLICATION));
+        return Stream.concat(measured.grownOwn().stream(), outsideLibraries)
+                .filter(growth -> growth.more().instructions() > 0
+                        && Blame.of(measured).named().isEmpty())
+                .findFirst()
+                .map(growth -> sentence(growth, measured));
+    }
+
+    private static Text sentence(MethodGrowth growth, Measured measured) {
+        return Cells.method(growth.method())
+                .then(" runs " + Numbers.perMessage(new Amount(growth.more().instructions(), measured.messages()))
+                        + " more instructions per message.");
+    }
+}

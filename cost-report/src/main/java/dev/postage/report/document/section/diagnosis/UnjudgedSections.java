@@ -1,0 +1,125 @@
+package dev.postage.report.document.section.diagnosis;
+
+import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.size.SizeDiagnosis;
+import dev.postage.report.document.section.table.ServiceRows;
+import dev.postage.report.document.section.table.VariationTables;
+import dev.postage.report.document.text.BaselineNotes;
+import dev.postage.report.document.text.IncomparabilityFormatter;
+import dev.postage.report.document.text.IncomparabilityFormatter.Reason;
+import dev.postage.report.document.text.SpreadFormatter;
+import dev.postage.report.document.text.VerdictFormatter;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Explains why scenarios got neither a pass nor a breach, with one section for each kind of reason. */
+public final class UnjudgedSections {
+
+    private UnjudgedSections() {}
+
+    /** The sections in their order; those that apply to no scenario are empty. */
+    public static List<Section> of(ReportDocument report) {
+        List<Text> withoutBaseline = report.measured().stream()
+                .filter(measured -> measured.verdict() == Word.NO_BASELINE || alsoLacksBaseline(measured))
+                .map(measured -> Text.code(measured.name()).then(": " + BaselineNotes.missing(measured)))
+                .toList();
+        List<Text> failed = report.failed().stream()
+                .map(failure -> Text.code(failure.name()).then(": " + failure.failure()))
+                .toList();
+        return List.of(
+                section(
+                        report,
+                        "Not exact enough for a verdict",
+                        VerdictFormatter::isUndecided,
+                        UnjudgedSections::undecided),
+                section(
+                        report,
+                        "Not exact",
+                        measured -> measured.verdict() == Word.NOT_EXACT && !VerdictFormatter.isUndecided(measured),
+                        VariationTables::of),
+                section(
+                        report,
+                        "Not comparable",
+                        measured -> measured.verdict() == Word.NOT_COMPARABLE && !repeatsItsService(report, measured),
+                        UnjudgedSections::notComparable),
+                new Content()
+                        .indented(new Content().items("scenario", withoutBaseline))
+                        .toSection("No baseline", Tone.WARNING, Prominence.PROBLEM),
+                new Content()
+                        .indented(new Content().items(report.suites().isEmpty() ? "scenario" : "failure", failed))
+                        .toSection("Failed", Tone.BAD, Prominence.PROBLEM));
+    }
+
+    /** What prevents the comparison has usually prevented saving the baseline too. */
+    private static boolean alsoLacksBaseline(Measured measured) {
+        return measured.verdict() == Word.NOT_COMPARABLE
+                && !measured.comesFromTest()
+                && measured.judgement()
+                        .baseline()
+                        .filter(earlier -> earlier.steady().isEmpty())
+                        .isPresent();
+    }
+
+    private static Section section(
+            ReportDocument report, String title, Predicate<Measured> applies, Function<Measured, Content> explanation) {
+        Content content = new Content();
+        report.measured().stream()
+                .filter(applies)
+                .forEach(measured -> content.subsection(measured.name(), explanation.apply(measured)));
+        return content.toSection(title, Tone.WARNING, Prominence.PROBLEM);
+    }
+
+    private static boolean repeatsItsService(ReportDocument report, Measured row) {
+        return ServiceRows.wholeOf(report, row)
+                .filter(whole -> whole.verdict() == row.verdict()
+                        && whole.judgement().obstacles().equals(row.judgement().obstacles()))
+                .isPresent();
+    }
+
+    private static Content undecided(Measured measured) {
+        Map<Boolean, List<LimitCheck>> onClass = measured.judgement().limits().stream()
+                .filter(LimitCheck::undecided)
+                .collect(Collectors.partitioningBy(check -> check.classes().isPresent()));
+        Content classes = SizeDiagnosis.undecided(measured, onClass.get(true));
+        List<String> limits = onClass.get(false).stream()
+                .map(check -> SpreadFormatter.undecided(measured, check) + ".")
+                .toList();
+        return limits.isEmpty()
+                ? classes
+                : classes.items(Tone.PLAIN, limits)
+                        .add(VariationTables.of(measured))
+                        .paragraph("Until then, set the limit outside the measured range to get a verdict.");
+    }
+
+    private static Content notComparable(Measured measured) {
+        Content content = new Content();
+        for (Verdict.Obstacle obstacle : measured.judgement().obstacles()) {
+            List<Reason> reasons = IncomparabilityFormatter.reasons(
+                    obstacle, measured.judgement().baselineName());
+            // a test has neither a delivery point nor --exclude
+            boolean withoutAdvice = measured.comesFromTest()
+                    && (obstacle instanceof Verdict.Obstacle.LaterWork
+                            || obstacle instanceof Verdict.Obstacle.FailedClasses);
+            for (Reason reason : withoutAdvice ? reasons.subList(0, 1) : reasons) {
+                if (reason.details().isEmpty()) {
+                    content.paragraph(reason.sentence());
+                } else {
+                    content.labelled(reason.sentence(), reason.details());
+                }
+            }
+        }
+        return content;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.postage.report.document.section.scenario;
+
+import static dev.postage.report.runs.NoiseThresholds.DOMINANT_BACKGROUND_FACTOR;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.section.table.ServiceRows;
+import dev.postage.report.runs.RowRules;
+import dev.postage.report.runs.ServiceRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says what the rows of a service under load leave out. */
+public final class ServiceNotes {
+    private ServiceNotes() {}
+
+    public static List<String> of(ReportDocument report, Measured row) {
+        Optional<String> service = report.condition(row, ServiceRow.SERVICE_ENTRY);
+        Stream<String> notes = service.isEmpty()
+                ? Stream.empty()
+                : ServiceRows.isWhole(report, row)
+                        ? Stream.concat(withoutRows(report, row).stream(), olderRules(report, row).stream())
+                        : outsideRows(report, row).stream();
+        return notes.map(note -> service.orElseThrow() + ": " + note).toList();
+    }
+
+    private static Optional<String> withoutRows(ReportDocument report, Measured whole) {
+        return report.condition(whole, ServiceRow.CONSUMERS_ENTRY)
+                .map(methods ->
+                        "no endpoint or listener was recognised, so this is the cost of the whole service for each {n}. "
+                                + advice(methods));
+    }
+
+    private static Optional<String> olderRules(ReportDocument report, Measured whole) {
+        return report.condition(whole, RowRules.VERSION_ENTRY)
+                .filter(version -> !version.equals(Integer.toString(RowRules.CURRENT.version())))
+                .map(version -> "it has only the kinds of row that Postage knew when the baseline was saved."
+                        + " Save the baseline again to check any others.");
+    }
+
+    private static Optional<String> outsideRows(ReportDocument report, Measured row) {
+        Optional<Measured> whole = ServiceRows.wholeOf(report, row)
+                .filter(total -> row.name().equals(new ServiceRow(total.name(), ServiceRow.BACKGROUND).scenario()));
+        if (whole.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> consumers = report.condition(row, ServiceRow.CONSUMERS_ENTRY);
+        long all = instructions(whole.get());
+        long inRows = Math.max(0, all - instructions(row));
+        boolean sliver = inRows < all / DOMINANT_BACKGROUND_FACTOR;
+        // a loop without a method to suggest may do no more than pass its messages on to the rows
+        if (!sliver
+                && consumers
+                        .filter(methods -> !methods.isEmpty() || inRows < all / 2)
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        long percent = 100 * inRows / Math.max(1, all);
+        String finding = sliver
+                ? "its rows cover " + (percent == 0 ? "less than 1" : "only " + percent)
+                        + " % of its instructions. The rest is"
+                : "some of your code runs for every message, but in no row. It is";
+        return Optional.of(finding + " in " + ServiceRow.BACKGROUND + ", whose default limits are loose."
+                + consumers.map(methods -> " " + advice(methods)).orElse(""));
+    }
+
+    private static long instructions(Measured row) {
+        return row.steady().of(Metric.INSTRUCTIONS).difference();
+    }
+
+    private static String advice(String methods) {
+        if (methods.isEmpty()) {
+            return "For a row with tighter limits, name a method that handles one message with --delivery.";
+        }
+        List<String> names = List.of(methods.split(" ", -1));
+        return String.join(" and ", names) + " ran once per message. For a row with tighter limits, add --delivery '"
+                + names.get(0) + "'.";
+    }
+}

@@ -1,0 +1,134 @@
+package dev.postage.report.document.section.suite;
+
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.suite.RunCosts;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Test;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.Numbers;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The tables of a suite's endpoints, listeners and jobs. */
+final class RequestSections {
+    private static final Map<MetricType, String> OPERATIONS =
+            Map.of(MetricType.SQL_STATEMENTS, "SQL", MetricType.HTTP_CALLS, "HTTP calls");
+
+    private final TestSuite suite;
+    private final SuiteTables tables;
+    private final List<Test> rows;
+    private final List<MetricId> operations;
+
+    /** For each row, the check of its growth in instructions, which compares like with like. */
+    private final Map<String, TestSuite.Check> growth = new HashMap<>();
+
+    RequestSections(TestSuite suite, SuiteTables tables) {
+        this.suite = suite;
+        this.tables = tables;
+        this.rows = suite.tests().stream()
+                .filter(test -> test.request().isPresent())
+                .sorted(Comparator.comparing((Test row) -> row.later().isEmpty())
+                        .thenComparingLong(row -> -runs(row).total().instructions()))
+                .toList();
+        this.operations = suite.metrics().stream()
+                .filter(metric -> OPERATIONS.containsKey(metric.type()))
+                .filter(metric ->
+                        rows.stream().anyMatch(row -> metric.of(runs(row).total()) > 0))
+                .sorted(MetricWords.ORDER)
+                .toList();
+        suite.limits().stream()
+                .filter(check -> check.measure().equals(Measure.steady(Metric.INSTRUCTIONS))
+                        && check.baseline().isPresent())
+                .forEach(check -> growth.put(check.name() + check.descriptor(), check));
+    }
+
+    /** @param most how many rows each of the main tables has room for */
+    List<Section> sections(Prominence prominence, int most) {
+        if (rows.isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                table(false, most)
+                        .toSection(suite.withLabel("Requests"), Tone.STRONG, prominence)
+                        .withRemark("mean and maximum after the first, " + tables.measuredIn()),
+                table(true, most).toSection(suite.withLabel("Failed requests"), Tone.WARNING, prominence),
+                new Content()
+                        .gap()
+                        .add(tables.costs(rows, MetricId.standard()))
+                        .toSection(suite.withLabel("First and later requests"), Tone.STRONG, Prominence.DETAIL));
+    }
+
+    private Content table(boolean failed, int most) {
+        Table table = Table.light();
+        table.header().numbers("requests", "instructions", "max", "objects", "bytes");
+        operations.forEach(metric -> table.header().numbers(OPERATIONS.get(metric.type()), "max"));
+        comparedWith().ifPresent(baseline -> table.header().numbers("vs. " + baseline));
+        table.header().text("request");
+        rows.stream()
+                .filter(row -> row.request().orElseThrow().failed() == failed)
+                .forEach(row -> add(table.row(), row));
+        return table.rows().isEmpty()
+                ? new Content()
+                : new Content().gap().firstRows(table.withoutEmptyColumns(), most);
+    }
+
+    private void add(Table.Row cells, Test row) {
+        cells.numbers(Numbers.whole(
+                        row.first().runs() + row.later().map(RunCosts::runs).orElse(0L)))
+                .numbers(
+                        mean(row, Metric.INSTRUCTIONS),
+                        max(row, Metric.INSTRUCTIONS),
+                        mean(row, Metric.BLOCKS),
+                        mean(row, Metric.BYTES));
+        operations.forEach(metric -> cells.numbers(mean(row, metric), max(row, metric)));
+        comparedWith().ifPresent(baseline -> cells.numbers(change(row)));
+        cells.add(Cell.text(name(row)));
+    }
+
+    /** An annotated listener has no separate row for its failures. */
+    private Text name(Test row) {
+        Text name = tables.name(row.name(), row.method().descriptor());
+        if (row.endedByException() > 0 && !row.request().orElseThrow().failed()) {
+            name = name.then(", " + Numbers.whole(row.endedByException()) + " failed");
+        }
+        return row.later().isEmpty() ? name.then(", first only") : name;
+    }
+
+    private Optional<String> comparedWith() {
+        return suite.baseline().map(TestSuite.Comparison::name).filter(name -> !growth.isEmpty());
+    }
+
+    private String change(Test row) {
+        return Optional.ofNullable(growth.get(row.name() + row.method().descriptor()))
+                .map(check ->
+                        SuiteTables.change(check.actual(), check.baseline().orElseThrow()))
+                .orElse("new");
+    }
+
+    private static String mean(Test row, MetricId metric) {
+        return Numbers.brief(Numbers.value(runs(row).mean(metric)));
+    }
+
+    private static String max(Test row, MetricId metric) {
+        return row.continued().isPresent()
+                ? "-"
+                : Numbers.whole(metric.of(runs(row).highest()));
+    }
+
+    private static RunCosts runs(Test row) {
+        return row.later().orElse(row.first());
+    }
+}

@@ -1,0 +1,176 @@
+package dev.postage.report.document.section.suite;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Cause;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.diagnosis.Advice;
+import dev.postage.report.document.section.diagnosis.GrowthSections;
+import dev.postage.report.document.section.suite.SuiteTables.CheckRow;
+import dev.postage.report.document.section.table.Verbosity;
+import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.Headline;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The tests of all suites that broke a limit, each under the change in the code that explains it. */
+public final class SuiteFailures {
+    private static final int MAX_ALTERNATIVES = 3;
+
+    private final Map<ChangedCode, Cause> causes = new LinkedHashMap<>();
+
+    private final Map<ChangedCode, List<CheckRow>> explained = new HashMap<>();
+    private final List<CheckRow> unexplained = new ArrayList<>();
+
+    private SuiteFailures() {}
+
+    public static Section of(ReportDocument report, Verbosity verbosity) {
+        SuiteFailures failures = new SuiteFailures();
+        Content statements = new Content();
+        for (TestSuite suite : report.suites()) {
+            SuiteTables tables = new SuiteTables(suite);
+            failures.add(suite, tables, report.suites().size() > 1 ? suite.withLabel("") : "");
+            statements.add(
+                    new SuiteStatements(suite, tables, verbosity.verbose() || verbosity.allTests()).ofBreaches());
+        }
+        Content content = failures.tables(report.suites()).add(statements);
+        Content remainder = GrowthSections.ofSuites(report, true);
+        if (!remainder.isEmpty()) {
+            content.gap().add(remainder);
+        }
+        if (!content.isEmpty()) {
+            Optional<String> advice = failures.checks().isEmpty()
+                    ? Advice.toAcceptRemainder(report)
+                    : Advice.toAcceptSuites(report, failures.checks());
+            advice.ifPresent(content.gap()::paragraph);
+        }
+        return content.toSection(
+                        report.hasOnlySuites() ? "Broken limits" : "Broken limits in tests",
+                        Tone.BAD,
+                        Prominence.PROBLEM)
+                .withRemark(failures.size().isEmpty() ? sizeOfRemainder(report) : failures.size());
+    }
+
+    private static String sizeOfRemainder(ReportDocument report) {
+        return new Account(report)
+                .largeGrowth()
+                .filter(growth -> growth.fails()
+                        && growth.metric() == Metric.INSTRUCTIONS
+                        && growth.before().difference() > 0)
+                .map(growth -> Headline.work(growth.now(), Optional.of(growth.before())) + " in the background")
+                .findFirst()
+                .orElse("");
+    }
+
+    /** In the order of the tables. */
+    private List<TestSuite.Check> checks() {
+        return Stream.concat(
+                        causes.keySet().stream().map(code -> explained.getOrDefault(code, List.of())),
+                        Stream.of(unexplained))
+                .flatMap(rows -> SuiteTables.ranked(rows).stream())
+                .map(CheckRow::check)
+                .toList();
+    }
+
+    /** The worst growth, for the first line; empty without a baseline. */
+    private String size() {
+        return checks().stream()
+                .filter(check -> check.baseline()
+                        .filter(before -> before.compareTo(check.actual()) < 0)
+                        .isPresent())
+                .min(Comparator.comparingInt((TestSuite.Check check) ->
+                                Severity.rank(check.measure().id()))
+                        .thenComparing(check -> !isMoreWork(check))
+                        .thenComparing(SuiteTables.LARGEST_CHANGE_FIRST))
+                .map(check -> "at worst "
+                        + (isMoreWork(check)
+                                ? Headline.work(check.actual(), check.baseline())
+                                : MetricWords.change(
+                                        check.measure().id(), check.baseline().orElseThrow(), check.actual())))
+                .orElse("");
+    }
+
+    private static boolean isMoreWork(TestSuite.Check check) {
+        return check.measure().id() == Metric.INSTRUCTIONS
+                && check.baseline().orElseThrow().difference() > 0;
+    }
+
+    /** How many different causes fail the suites. All failures without a known cause count as one. */
+    public static long count(ReportDocument report) {
+        List<TestSuite> failed = report.suites().stream()
+                .filter(suite -> suite.outcome() != ExitCode.WITHIN_LIMITS)
+                .toList();
+        return failed.stream()
+                        .flatMap(suite -> suite.causes().stream())
+                        .map(Cause::code)
+                        .distinct()
+                        .count()
+                + (failed.stream().anyMatch(suite -> suite.causes().isEmpty()) ? 1 : 0);
+    }
+
+    /** @param label follows the name of each test */
+    private void add(TestSuite suite, SuiteTables tables, String label) {
+        Map<TestSuite.TestName, ChangedCode> blamed = new HashMap<>();
+        for (Cause cause : suite.causes()) {
+            causes.merge(cause.code(), cause, SuiteFailures::merged);
+            cause.tests().forEach(test -> blamed.putIfAbsent(test, cause.code()));
+        }
+        for (TestSuite.Check check : suite.limits(Outcome.BROKEN)) {
+            ChangedCode code = blamed.get(check.test());
+            List<CheckRow> rows =
+                    code == null ? unexplained : explained.computeIfAbsent(code, key -> new ArrayList<>());
+            rows.add(tables.row(check, label));
+        }
+    }
+
+    static Cause merged(Cause one, Cause other) {
+        return new Cause(
+                one.code(),
+                Stream.concat(one.tests().stream(), other.tests().stream()).toList(),
+                one.alternatives().stream()
+                        .filter(other.alternatives()::contains)
+                        .toList());
+    }
+
+    private Content tables(List<TestSuite> suites) {
+        Content content = new Content();
+        causes.forEach((code, cause) -> content.gap()
+                .add(new Block.Paragraph(
+                        Text.code(CauseFormatter.name(code)).then(CauseFormatter.afterName(cause, suites) + ":")))
+                .labelled("", SuiteTables.checks(explained.getOrDefault(code, List.of())))
+                .indented(alternatives(cause)));
+        return unexplained.isEmpty()
+                ? content
+                : content.gap()
+                        .labelled(causes.isEmpty() ? "" : "Other broken limits:", SuiteTables.checks(unexplained));
+    }
+
+    private static Content alternatives(Cause cause) {
+        List<String> names =
+                cause.alternatives().stream().map(CauseFormatter::name).toList();
+        return names.isEmpty()
+                ? new Content()
+                : new Content()
+                        .paragraph("Also changed, but less likely the cause: "
+                                + PlainText.abridged(names, ", ", MAX_ALTERNATIVES, "change"));
+    }
+}

@@ -1,0 +1,127 @@
+package dev.postage.report.document.section.suite;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.suite.RunCosts;
+import dev.postage.report.document.Amounts;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Test;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.document.text.MetricWords;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The metrics of a suite's tests that have no column in its main table, in words. */
+final class SuiteMetrics {
+    private static final int MAX_TESTS = 10;
+
+    private final List<MetricId> metrics;
+    private final TestSuite suite;
+    private final SuiteTables tables;
+
+    SuiteMetrics(TestSuite suite, SuiteTables tables) {
+        this.metrics = MetricFormatter.builtIn(suite.metrics());
+        this.suite = suite;
+        this.tables = tables;
+    }
+
+    /**
+     * A row for each test that has any such metric, or had one in the baseline.
+     *
+     * @param all whether to list every such test, and not only the first few
+     */
+    Content table(boolean all) {
+        List<Test> tests = tables.ranked(Metric.INSTRUCTIONS).stream()
+                .map(test -> new Rank(test, changed(test).findAny().isEmpty(), isOnlyLowLevel(test)))
+                .filter(rank -> !rank.unchanged() || hasAny(rank.test()))
+                .sorted(Comparator.comparing(Rank::unchanged).thenComparing(Rank::onlyLowLevel))
+                .map(Rank::test)
+                .toList();
+        if (tests.isEmpty()) {
+            return new Content();
+        }
+        Table table = Table.light();
+        table.header()
+                .text(
+                        SuiteTables.heading(
+                                tests.stream().map(test -> test.method().descriptor())),
+                        "also per run");
+        tests.stream().limit(all ? tests.size() : MAX_TESTS).forEach(test -> addRow(table, test));
+        Content content = new Content().gap().add(table);
+        int more = tests.size() - table.rows().size();
+        return more == 0 ? content : content.paragraph(Content.andMore(more, "test"));
+    }
+
+    /** What a test is sorted by, worked out once for each of thousands. */
+    private record Rank(Test test, boolean unchanged, boolean onlyLowLevel) {}
+
+    private boolean hasAny(Test test) {
+        return metrics.stream().anyMatch(metric -> metric.of(runs(test).highest()) != 0);
+    }
+
+    private void addRow(Table table, Test test) {
+        Text name = tables.name(test.name(), test.method().descriptor());
+        String words = inWords(test).isEmpty() ? "nothing" : inWords(test);
+        String changes = changes(test).isEmpty()
+                ? ""
+                : "; compared with "
+                        + suite.baseline().map(TestSuite.Comparison::name).orElse("the baseline") + ": "
+                        + changes(test);
+        table.row()
+                .add(Cell.text(test.later().isEmpty() ? name : name.then(", later runs")))
+                .add(Cell.of(Cell.Kind.CLAUSES, Text.of(words + changes)));
+    }
+
+    private String inWords(Test test) {
+        RunCosts runs = runs(test);
+        if (test.continued().isPresent()) {
+            return MetricWords.list(metrics, runs::mean, runs::mean);
+        }
+        return MetricWords.list(
+                metrics,
+                metric -> new Amount(metric.of(runs.lowest()), 1),
+                metric -> new Amount(metric.of(runs.highest()), 1));
+    }
+
+    private String changes(Test test) {
+        return changed(test)
+                .map(metric -> MetricWords.change(
+                        metric,
+                        before(test).orElseThrow().of(metric),
+                        runs(test).mean(metric)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The low-level metrics move with nearly any change of the code, so they would bury the others. */
+    private Stream<MetricId> changed(Test test) {
+        boolean oneTimeMoved =
+                test.baselineOneTime().isPresent() && !test.baselineOneTime().equals(test.oneTime());
+        return before(test).stream()
+                .flatMap(before -> metrics.stream()
+                        .filter(metric -> !MetricWords.isLowLevel(metric) && before.has(metric))
+                        .filter(metric -> !(oneTimeMoved && metric.type().growsWithClassLoading()))
+                        .filter(metric -> before.of(metric).compareTo(runs(test).mean(metric)) != 0));
+    }
+
+    private static Optional<Amounts> before(Test test) {
+        return test.baseline().flatMap(both -> test.later().isPresent() ? both.later() : both.first());
+    }
+
+    private boolean isOnlyLowLevel(Test test) {
+        return metrics.stream()
+                .allMatch(metric ->
+                        MetricWords.isLowLevel(metric) || metric.of(runs(test).total()) == 0);
+    }
+
+    private static RunCosts runs(Test test) {
+        return test.later().orElse(test.first());
+    }
+}

@@ -1,0 +1,81 @@
+package dev.postage.report.document.section.suite;
+
+import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Cause;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.MetricWords;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The changes that made tests more expensive without failing them, in all suites of a report. */
+public final class SuiteNotices {
+    private static final int MAX_BRIEF = 5;
+
+    private final List<TestSuite> suites;
+    private final Map<ChangedCode, Cause> notices = new LinkedHashMap<>();
+    private final Map<ChangedCode, List<SuiteTables.CheckRow>> rows = new HashMap<>();
+
+    public SuiteNotices(List<TestSuite> suites) {
+        this.suites = suites;
+        suites.stream().filter(suite -> !suite.notices().isEmpty()).forEach(this::add);
+    }
+
+    private void add(TestSuite suite) {
+        SuiteTables tables = new SuiteTables(suite);
+        String label = suites.size() > 1 ? suite.withLabel("") : "";
+        for (Cause notice : suite.notices()) {
+            notices.merge(notice.code(), notice, SuiteFailures::merged);
+            List<SuiteTables.CheckRow> checks = rows.computeIfAbsent(notice.code(), code -> new ArrayList<>());
+            suite.exceeded(notice).forEach(check -> checks.add(tables.row(check, label)));
+        }
+    }
+
+    /** One sentence for each of the first few changes, with the largest growth. An upgrade has no baseline to save. */
+    public Section brief(boolean upgrade) {
+        Content content = new Content()
+                .items(notices.values().stream()
+                        .limit(MAX_BRIEF)
+                        .map(notice -> headline(notice).then(largest(notice)))
+                        .toList());
+        if (notices.size() > MAX_BRIEF) {
+            content.paragraph(Content.andMore(notices.size() - MAX_BRIEF, "change"));
+        }
+        if (!notices.isEmpty() && !upgrade) {
+            content.paragraph("To accept this growth, save the baseline again.");
+        }
+        return content.toSection("Notices", Tone.WARNING, Prominence.FINDING).withRemark("which do not fail the build");
+    }
+
+    /** Every change, with a table of at most so many rows. */
+    public Section details(Prominence prominence, int maxRows) {
+        Content content = new Content();
+        notices.forEach((code, notice) -> content.gap()
+                .add(new Block.Paragraph(headline(notice).then(":")))
+                .indented(new Content().firstRows(SuiteTables.checks(rows.get(code)), maxRows)));
+        return content.toSection("Notices, which would fail a strict gate", Tone.WARNING, prominence);
+    }
+
+    private Text headline(Cause notice) {
+        return Text.code(CauseFormatter.name(notice.code())).then(CauseFormatter.afterName(notice, suites));
+    }
+
+    private String largest(Cause notice) {
+        return rows.get(notice.code()).stream()
+                .map(SuiteTables.CheckRow::check)
+                .min(SuiteTables.LARGEST_CHANGE_FIRST)
+                .flatMap(check -> check.baseline()
+                        .map(before -> ": " + MetricWords.change(check.measure().id(), before, check.actual()) + " in "
+                                + check.name()))
+                .orElse("");
+    }
+}

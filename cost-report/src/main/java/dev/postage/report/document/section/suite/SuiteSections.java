@@ -1,0 +1,134 @@
+package dev.postage.report.document.section.suite;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Test;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.table.Verbosity;
+import dev.postage.report.document.text.MetricFormatter;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Unit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The sections for a suite of tests and listeners. A suite may have thousands, so each gets table rows and no section. */
+public final class SuiteSections {
+
+    private final TestSuite suite;
+    private final boolean upgrade;
+    private final SuiteTables tables;
+
+    /** @param upgrade whether the suite is compared with another commit, and so has no baseline to save */
+    public SuiteSections(TestSuite suite, boolean upgrade) {
+        this.suite = suite;
+        this.upgrade = upgrade;
+        this.tables = new SuiteTables(suite);
+    }
+
+    /**
+     * @param costs the prominence of the cost table
+     * @param withRest whether the tests that it has no room for get a section, which takes long for thousands
+     */
+    public List<Section> sections(Prominence costs, Verbosity verbosity, boolean withRest) {
+        int most = verbosity.maxTests();
+        List<Section> sections = new ArrayList<>(new RequestSections(suite, tables).sections(costs, most));
+        // the background of a test JVM is mostly its brokers and its build tool
+        Prominence whole = hasTests() && !verbosity.allTests() ? Prominence.DETAIL : costs;
+        suite.process()
+                .ifPresent(process -> sections.add(
+                        ProcessSection.of(suite, process, whole, verbosity.allTests() || verbosity.verbose())));
+        sections.addAll(tests(costs, verbosity, most, withRest));
+        return sections;
+    }
+
+    private boolean hasTests() {
+        return suite.tests().stream().anyMatch(test -> test.request().isEmpty());
+    }
+
+    private List<Section> tests(Prominence costs, Verbosity verbosity, int maxTests, boolean withRest) {
+        Content top = new Content();
+        Optional<Content> rest = Optional.of(new Content()).filter(any -> withRest);
+        if (hasTests()) {
+            addCosts(MetricId.standard(), maxTests, top, rest);
+        }
+        MetricFormatter.primary(suite.extraMetrics()).forEach(metric -> addCosts(List.of(metric), maxTests, top, rest));
+        boolean complete = verbosity.allTests() || verbosity.verbose();
+        SuiteStatements statements = new SuiteStatements(suite, tables, complete);
+
+        Prominence details = verbosity.allTests() ? Prominence.LEAD : Prominence.DETAIL;
+        return List.of(
+                top.toSection(
+                                suite.withLabel(
+                                        suite.process().isEmpty()
+                                                ? "Tests and listeners"
+                                                : hasTests() ? "Tests" : "Calls"),
+                                Tone.STRONG,
+                                costs)
+                        .withRemark("per run, " + tables.measuredIn()),
+                new SuiteMetrics(suite, tables)
+                        .table(complete)
+                        .add(statements.mostFrequent())
+                        .toUntitledSection(suite.withLabel("Other metrics"), details),
+                waived().toSection(suite.withLabel("Growth that does not fail"), Tone.WARNING, details),
+                new Content()
+                        .items(Tone.FAINT, explanations())
+                        .toUntitledSection(suite.withLabel("How tests are counted"), Prominence.DETAIL),
+                rest.orElseGet(Content::new)
+                        .toSection(suite.withLabel("Cheaper tests"), Tone.STRONG, Prominence.REFERENCE));
+    }
+
+    /** The tests whose default limits are waived, by reason. */
+    private Content waived() {
+        Content content = new Content();
+        new SuiteWarnings(suite, upgrade)
+                .waivedByReason()
+                .forEach((reason, checks) -> content.labelled(
+                        "Because " + reason + ":",
+                        SuiteTables.checks(checks.stream()
+                                .map(check -> tables.row(check, ""))
+                                .toList())));
+        return content.isEmpty()
+                ? content
+                : content.paragraph(
+                        "Postage does not compare resources or settings of the main code. To fail on growth whatever its"
+                                + " cause, set a limit such as '*:instructions<=+50%'.");
+    }
+
+    private void addCosts(List<MetricId> metrics, int maxTests, Content top, Optional<Content> rest) {
+        List<Test> tests = tables.ranked(metrics.get(0)).stream()
+                .filter(test -> test.request().isEmpty() || !(metrics.get(0) instanceof Metric))
+                .toList();
+        if (tests.isEmpty()) {
+            top.gap().paragraph(metrics.get(0).displayName() + " is 0 in every test and listener.");
+            return;
+        }
+        top.gap().add(tables.costs(tests.subList(0, Math.min(maxTests, tests.size())), metrics));
+        if (tests.size() > maxTests) {
+            top.paragraph(Content.andMore(tests.size() - maxTests, "test") + " that cost less"
+                    + (upgrade ? "" : "; 'postage read --all' lists them here"));
+            rest.ifPresent(content -> content.add(tables.costs(tests.subList(maxTests, tests.size()), metrics)));
+        }
+    }
+
+    private List<String> explanations() {
+        String oneTime = tables.hasOneTime()
+                ? "'one-time' is the share of the instructions for class loading, static initialisers and linking. Comparisons with a baseline leave it out."
+                : "A first run includes one-time work such as class loading.";
+        List<String> notes = new ArrayList<>(List.of(oneTime));
+        suite.process().ifPresent(any -> notes.add("A request includes the work that it hands to other threads."));
+        if (suite.unit() == Unit.OUTSIDE_INTRINSICS) {
+            notes.add(
+                    "Methods that the JIT may replace with intrinsics are not counted, nor is anything that they call.");
+        }
+        new Fingerprint(new TreeMap<>(suite.conditions()))
+                .otherAgents()
+                .ifPresent(agents -> notes.add("The counts include code that other agents add: " + agents + "."));
+        return notes;
+    }
+}

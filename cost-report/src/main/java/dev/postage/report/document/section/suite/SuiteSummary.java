@@ -1,0 +1,99 @@
+package dev.postage.report.document.section.suite;
+
+import dev.postage.report.cost.suite.RowKind;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.NotCompared;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.GrowthFormatter;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.VerdictFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/** Counts the tests of one or more suites by their verdicts. */
+public final class SuiteSummary {
+    private SuiteSummary() {}
+
+    /** A row for each suite; empty unless there are several. */
+    public static Section table(List<TestSuite> suites, Prominence prominence) {
+        Table table = Table.ruled();
+        table.header().text("suite").numbers("tests and listeners").text("verdict");
+        suites.forEach(suite -> table.row()
+                .add(Cell.code(suite.label().orElse("")))
+                .numbers(Numbers.whole(suite.tests().size()))
+                .text(verdict(List.of(suite))));
+        return (suites.size() > 1 ? new Content().gap().add(table) : new Content())
+                .toSection("Test suites", Tone.STRONG, prominence);
+    }
+
+    /** For example {@code 5 tests and listeners: 4 pass, 1 fail}. */
+    public static String of(List<TestSuite> suites) {
+        String subject = subject(suites);
+        return (suites.size() == 1 ? suites.get(0).withLabel(subject) : subject + " in " + suites.size() + " suites")
+                + ": " + verdict(suites);
+    }
+
+    private static String subject(List<TestSuite> suites) {
+        Map<RowKind, Long> rows = suites.stream()
+                .flatMap(suite -> suite.tests().stream())
+                .collect(Collectors.groupingBy(
+                        test -> test.request().map(TestSuite.Request::kind).orElse(RowKind.TEST),
+                        TreeMap::new,
+                        Collectors.counting()));
+        if (rows.containsKey(RowKind.ENDPOINT) || rows.containsKey(RowKind.JOB)) {
+            return PlainText.enumerated(rows.entrySet().stream()
+                    .map(kind -> PlainText.counted(
+                            kind.getValue(), kind.getKey().name().toLowerCase(Locale.ROOT)))
+                    .toList());
+        }
+        int tests = sum(suites, suite -> suite.tests().size());
+        return tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners";
+    }
+
+    public static String verdict(List<TestSuite> suites) {
+        List<String> parts = new ArrayList<>(
+                List.of(VerdictFormatter.sums(suites.stream().flatMap(suite -> Account.of(suite).stream()))));
+        addUnlessZero(parts, sum(suites, suite -> suite.leftOut().size()), "more left out");
+        addUnlessZero(parts, sum(suites, suite -> suite.checked().absent().size()), "more did not run");
+        addUnlessZero(parts, gaps(suites, NotCompared::failing), "now failing");
+        addUnlessZero(parts, gaps(suites, NotCompared::vanished), "more no longer called");
+        suites.stream()
+                .flatMap(suite -> suite.checked().outside().stream())
+                .map(growth ->
+                        (growth.fails() ? "too much work " : "more work ") + GrowthFormatter.where(growth.part()))
+                .distinct()
+                .forEach(parts::add);
+        if (sum(suites, suite -> suite.snapshots().size()) > 0) {
+            parts.add("from a snapshot");
+        }
+        return String.join(", ", parts);
+    }
+
+    private static int gaps(List<TestSuite> suites, Function<NotCompared, List<String>> rows) {
+        return sum(
+                suites, suite -> suite.notCompared().map(rows).orElse(List.of()).size());
+    }
+
+    private static int sum(List<TestSuite> suites, ToIntFunction<TestSuite> count) {
+        return suites.stream().mapToInt(count).sum();
+    }
+
+    private static void addUnlessZero(List<String> parts, int tests, String verdict) {
+        if (tests > 0) {
+            parts.add(Numbers.whole(tests) + " " + verdict);
+        }
+    }
+}

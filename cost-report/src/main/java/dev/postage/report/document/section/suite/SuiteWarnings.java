@@ -1,0 +1,273 @@
+package dev.postage.report.document.section.suite;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Acceptance;
+import dev.postage.report.document.Checked;
+import dev.postage.report.document.NotCompared;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.TestSuite.Test;
+import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.PlatformNotes;
+import dev.postage.report.document.text.UncountedMetrics;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.Unchecked;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The caveats of a suite's result, as sentences.
+ *
+ * @param upgrade whether the suite is compared with another commit, and so has no baseline to save
+ */
+public record SuiteWarnings(TestSuite suite, boolean upgrade) {
+    private static final int MAX_NAMED = 3;
+
+    /** What was left out, not checked, or waived. */
+    public List<String> warnings() {
+        List<String> notes =
+                new ArrayList<>(suite.notCompared().map(SuiteWarnings::gaps).orElse(List.of()));
+        suite.baseline().map(this::baselineWarnings).ifPresent(notes::addAll);
+        notes.addAll(0, limitWarnings());
+        notes.addAll(0, growth(true));
+        notes.addAll(serviceWarnings());
+        notes.addAll(countingWarnings());
+        notes.addAll(growth(false));
+        addList(
+                notes,
+                "test",
+                "Not checked, because their code, data or outcome has changed: %s.",
+                editedWithoutGrowth());
+        addList(
+                notes,
+                "test",
+                "In the baseline, but did not run: %s.",
+                suite.checked().absent());
+        return notes.stream()
+                .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
+                .toList();
+    }
+
+    /** The notes on waived growth. Those about a test that was not checked must survive on a full screen. */
+    private List<String> growth(boolean unchecked) {
+        Set<String> names =
+                suite.checked().notChecked().stream().map(Checked.Row::name).collect(Collectors.toSet());
+        List<String> notes = new ArrayList<>();
+        List<String> failing = checked(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
+        waivedByReason().forEach((reason, waived) -> {
+            // a test may fail by another metric
+            List<TestSuite.Check> checks = waived.stream()
+                    .filter(check -> !failing.contains(check.name()))
+                    .toList();
+            if (checks.stream().anyMatch(check -> names.contains(check.name())) == unchecked
+                    && !Acceptance.explains(Optional.of(reason))) {
+                addList(notes, "test", "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks));
+            }
+        });
+        return notes;
+    }
+
+    private List<String> editedWithoutGrowth() {
+        Set<String> grown = Set.copyOf(checked(check -> check.waiver().isPresent()));
+        return suite.checked().notChecked().stream()
+                .filter(row -> EnumSet.of(Unchecked.EDITED, Unchecked.OTHER_DATA, Unchecked.REPAIRED)
+                        .contains(row.reason()))
+                .map(Checked.Row::name)
+                .filter(name -> !grown.contains(name))
+                .toList();
+    }
+
+    /** Names each test once, with the first of its checks. */
+    private static List<String> withLargestGrowth(List<TestSuite.Check> checks) {
+        Map<String, String> tests = new LinkedHashMap<>();
+        checks.forEach(check -> tests.computeIfAbsent(
+                check.name(),
+                name -> name
+                        + check.baseline()
+                                .map(before -> " ("
+                                        + MetricWords.change(check.measure().id(), before, check.actual()) + ")")
+                                .orElse("")));
+        return List.copyOf(tests.values());
+    }
+
+    /** Without the tests that have a notice. */
+    Map<String, List<TestSuite.Check>> waivedByReason() {
+        Set<TestSuite.TestName> noticed = suite.notices().stream()
+                .flatMap(notice -> notice.tests().stream())
+                .collect(Collectors.toSet());
+        return suite.limits().stream()
+                .filter(check -> check.waiver().isPresent() && !noticed.contains(check.test()))
+                .sorted(SuiteTables.LARGEST_CHANGE_FIRST)
+                .collect(Collectors.groupingBy(
+                        check -> check.waiver().orElseThrow(), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private static List<String> gaps(NotCompared gaps) {
+        List<String> notes = new ArrayList<>();
+        addList(
+                notes,
+                "change",
+                "Changed code ran outside every test and request, so it was NOT CHECKED on its own: %s. To give it a row, add the agent option delivery=package.Class#method.",
+                gaps.changes().stream()
+                        .map(change -> CauseFormatter.name(change.code()) + " on thread '" + change.thread() + "'")
+                        .toList());
+        addList(
+                notes,
+                "request",
+                "Requests that used to succeed now fail, so they were not compared: %s.",
+                gaps.failing());
+        addList(notes, "request", "In the baseline, but got no request this time: %s.", gaps.vanished());
+        addList(
+                notes,
+                "test",
+                "Compared without the work handed to other threads, until you save the baseline again: %s.",
+                gaps.handedOver());
+        return notes;
+    }
+
+    private List<String> limitWarnings() {
+        List<String> notes = new ArrayList<>();
+        addList(
+                notes,
+                "test",
+                "Small steps have added up over several saves, so 'before' is the cost before the first step: %s.",
+                checked(check ->
+                        check.outcome() == Outcome.BROKEN && check.lastSaved().isPresent()));
+        Set<String> handing = Set.copyOf(names(test -> test.handsOver().isPresent()));
+        addList(
+                notes,
+                "test",
+                "Fixed limits do not cover the work that these tests hand to other threads: %s.",
+                checked(check -> handing.contains(check.name())
+                        && check.limit().filter(limit -> !limit.needsBaseline()).isPresent()));
+        return notes;
+    }
+
+    private List<String> checked(Predicate<TestSuite.Check> chosen) {
+        return suite.limits().stream()
+                .filter(chosen)
+                .map(TestSuite.Check::name)
+                .distinct()
+                .toList();
+    }
+
+    private List<String> serviceWarnings() {
+        List<String> notes = new ArrayList<>(suite.libraryWarnings());
+        addList(
+                notes,
+                "file",
+                "Snapshot of a JVM that was still running, so later work is not included: %s.",
+                suite.snapshots());
+        addList(
+                notes,
+                "file",
+                "Incomplete: %s. A test JVM that was killed or is still running has left only a snapshot.",
+                suite.unfinishedFiles().stream()
+                        .filter(suite.snapshots()::contains)
+                        .toList());
+        if (suite.tests().stream().anyMatch(test -> test.continued().isPresent())) {
+            notes.add("The difference of two snapshots has no maximum, so fixed limits apply to the mean.");
+        }
+        return notes;
+    }
+
+    private List<String> countingWarnings() {
+        List<String> notes = new ArrayList<>();
+        suite.leftOut().stream()
+                .collect(Collectors.groupingBy(
+                        TestSuite.LeftOut::reason,
+                        TreeMap::new,
+                        Collectors.mapping(TestSuite.LeftOut::name, Collectors.toList())))
+                .forEach((reason, names) -> addList(notes, "test", "Left out, because " + reason + ": %s.", names));
+        addList(
+                notes,
+                "test",
+                "Ended with an exception, so the counts may be incomplete: %s.",
+                names(test -> test.endedByException() > 0
+                        && (!upgrade || suite.checked().conclusive())
+                        && test.expectsException().isEmpty()
+                        && test.request().filter(TestSuite.Request::failed).isEmpty()));
+        addList(
+                notes,
+                "test",
+                "Ran in several JVMs, whose counts are added up: %s. Files from an earlier build are included too, so"
+                        + " delete them first.",
+                names(test -> !upgrade
+                        && test.first().runs() > 1
+                        && !test.method().className().isEmpty()));
+        addList(
+                notes,
+                "file",
+                "Missing: %s. A JVM that was killed or is still running has written no counts, so its tests are not listed.",
+                suite.unfinishedFiles().stream()
+                        .filter(file -> !suite.snapshots().contains(file))
+                        .toList());
+        addList(
+                notes,
+                "class",
+                "The numbers are lower bounds, because some code could not be counted: %s.",
+                suite.failedClasses().stream()
+                        .map(failed -> failed.className() + ", " + failed.reason())
+                        .toList());
+        suite.metricProblems()
+                .forEach((metric, problem) -> notes.add("Some JVMs could not count " + metric + ": " + problem));
+        notes.addAll(UncountedMetrics.notes(suite.uncountedMetrics(), suite.unmeasuredLimits()));
+        return notes;
+    }
+
+    private List<String> baselineWarnings(TestSuite.Comparison baseline) {
+        if (!baseline.obstacles().isEmpty()) {
+            return List.of("Not compared with baseline " + baseline.name()
+                    + ", which was recorded under different conditions: "
+                    + baseline.obstacles().entrySet().stream()
+                            .map(each ->
+                                    each.getKey() + " was '" + each.getValue().before() + "' and is '"
+                                            + each.getValue().now() + "'")
+                            .collect(Collectors.joining(", "))
+                    + (upgrade ? "." : ". Save it again."));
+        }
+        List<String> notes = new ArrayList<>();
+        baseline.otherPlatform()
+                .ifPresent(effect -> notes.addAll(PlatformNotes.notes(effect, "Baseline " + baseline.name())));
+        addList(
+                notes,
+                "metric",
+                "The baseline does not have %s, so its growth was not checked. Save the baseline again.",
+                baseline.missingMetrics().stream().map(MetricId::displayName).toList());
+        addList(
+                notes,
+                "test",
+                "Not in the baseline, so growth was not checked: %s.",
+                suite.limits(Outcome.UNCHECKED).stream()
+                        .filter(check -> !baseline.missingMetrics()
+                                .contains(check.measure().id()))
+                        .map(TestSuite.Check::name)
+                        .filter(name -> baseline.otherPlatform()
+                                .filter(effect -> effect.unclear().contains(name))
+                                .isEmpty())
+                        .distinct()
+                        .toList());
+        return notes;
+    }
+
+    private List<String> names(Predicate<Test> chosen) {
+        return suite.tests().stream().filter(chosen).map(Test::name).toList();
+    }
+
+    /** Adds the note with the first few items in place of {@code %s}, unless there are none. */
+    private static void addList(List<String> notes, String noun, String note, List<String> items) {
+        if (!items.isEmpty()) {
+            notes.add(note.replace("%s", PlainText.abridged(items, "; ", MAX_NAMED, noun)));
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.postage.report.document.section.table;
+
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.FormattedLimitCheck;
+import dev.postage.report.document.text.LimitFormatter;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.Origin;
+import java.util.List;
+
+/** The limits of each scenario, with the old and the new value and where each limit was set. */
+public final class LimitSections {
+    private LimitSections() {}
+
+    /** The limits that hold, and those that could not be checked. */
+    public static Section notBroken(ReportDocument report) {
+        return new Content()
+                .labelled("Limits that are met:", ofAllScenarios(report, Outcome.HELD))
+                .items(
+                        Tone.PLAIN,
+                        Breaches.widened(report.measured().stream()
+                                        .flatMap(measured -> measured.judgement().limits(Outcome.HELD).stream())
+                                        .toList())
+                                .stream()
+                                .toList())
+                .items(Tone.PLAIN, idleLimits(report))
+                .labelled("Limits that could not be checked:", ofAllScenarios(report, Outcome.UNCHECKED))
+                .toSection("Other limits", Tone.STRONG, Prominence.REFERENCE);
+    }
+
+    /** Each measure with its values and its strictest limit, and then the further limits on the same measures. */
+    public static Table broken(List<LimitCheck> ranked, Sides sides, String atSize) {
+        Table table = Table.light().listing(Content.BROKEN_LIMIT);
+        boolean steady =
+                ranked.stream().allMatch(check -> check.limit().measure().phase() == Phase.STEADY);
+        table.header()
+                .text((steady ? "per message" : "metric")
+                        + (ranked.stream().allMatch(check -> check.classes().isPresent()) ? "" : atSize))
+                .numbers(sides.before(), sides.now(), "change")
+                .text("limit", "set by");
+        List<LimitCheck> strictest = Breaches.strictest(ranked);
+        strictest.forEach(check -> addLimit(addValues(table.row(), check), check.limit()));
+        ranked.stream()
+                .filter(check -> !strictest.contains(check))
+                .forEach(check -> addLimit(table.row().text("also broken", "", "", ""), check.limit()));
+        return table;
+    }
+
+    private static Table ofAllScenarios(ReportDocument report, Outcome outcome) {
+        Table table = Table.light();
+        table.header()
+                .text("scenario", "metric")
+                .numbers("baseline", Sides.now(report), "change", "at most")
+                .text("limit", "set by");
+        for (Measured measured : report.measured()) {
+            measured.judgement().limits(outcome).stream()
+                    .filter(check -> !isIdle(check))
+                    .forEach(check -> addCheck(table.row().add(Cells.scenario(measured.name())), check));
+        }
+        return table;
+    }
+
+    /** Most default limits are on metrics that a program does not have at all. */
+    private static boolean isIdle(LimitCheck check) {
+        return check.outcome() == Outcome.HELD
+                && check.limit().origin() instanceof Origin.BuiltIn
+                && check.limit().measure().id().type().isBuiltIn()
+                && check.actual().difference() <= 0
+                && check.before().filter(before -> before.difference() > 0).isEmpty();
+    }
+
+    private static List<String> idleLimits(ReportDocument report) {
+        long idle = report.measured().stream()
+                .flatMap(measured -> measured.judgement().limits().stream())
+                .filter(LimitSections::isIdle)
+                .count();
+        return idle == 0
+                ? List.of()
+                : List.of(
+                        "Not listed: " + PlainText.counted(idle, "default limit") + " on metrics that are still zero.");
+    }
+
+    private static void addCheck(Table.Row row, LimitCheck check) {
+        addLimit(addValues(row, check).numbers(FormattedLimitCheck.of(check).allowed()), check.limit());
+        check.waiver().ifPresent(reason -> row.text("waived"));
+    }
+
+    private static Table.Row addValues(Table.Row row, LimitCheck check) {
+        return addValues(row, check.limit().measure(), check.outcome(), FormattedLimitCheck.of(check));
+    }
+
+    public static Table.Row addValues(Table.Row row, Measure measure, Outcome outcome, FormattedLimitCheck numbers) {
+        return row.text(measure.id().type().isTime() ? MetricWords.name(measure.id()) : measure.displayName())
+                .numbers(numbers.before())
+                .add(Cell.number(numbers.now()).in(outcome == Outcome.BROKEN ? Tone.BAD : Tone.PLAIN))
+                .numbers(numbers.change());
+    }
+
+    private static void addLimit(Table.Row row, Limit limit) {
+        // the value of the option would repeat the limit
+        row.add(Cell.code(LimitFormatter.limit(limit)))
+                .text(LimitFormatter.origin(limit.origin()).replaceFirst("(?s)^(--limit) .*", "$1"));
+    }
+}

@@ -1,0 +1,39 @@
+package dev.postage.report.document.section.table;
+
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.ServiceRow;
+import java.util.Optional;
+
+/** Relates the results of a service that was measured under load. */
+public final class ServiceRows {
+    private ServiceRows() {}
+
+    public static boolean isWhole(ReportDocument report, Measured row) {
+        return report.condition(row, ServiceRow.SERVICE_ENTRY).equals(Optional.of(row.name()));
+    }
+
+    /** Whether it is a whole service that also has rows for its parts. */
+    public static boolean sumsUpRows(ReportDocument report, Measured row) {
+        return isWhole(report, row)
+                && report.measured().stream()
+                        .anyMatch(part -> wholeOf(report, part)
+                                .filter(whole -> whole.name().equals(row.name()))
+                                .isPresent());
+    }
+
+    /** Whether it is a service's background, or the whole service. */
+    public static boolean hasBackground(ReportDocument report, Measured row) {
+        return report.condition(row, ServiceRow.SERVICE_ENTRY)
+                .filter(service ->
+                        row.name().equals(service) || row.name().equals(service + " " + ServiceRow.BACKGROUND))
+                .isPresent();
+    }
+
+    /** The result of the whole service, if this one is a part of it. */
+    public static Optional<Measured> wholeOf(ReportDocument report, Measured row) {
+        return report.condition(row, ServiceRow.SERVICE_ENTRY)
+                .filter(service -> !service.equals(row.name()))
+                .flatMap(report::measured);
+    }
+}

@@ -1,0 +1,2 @@
+/** Accepts the intended costs that commit messages declare. */
+package dev.postage.report.verdict.accept;
