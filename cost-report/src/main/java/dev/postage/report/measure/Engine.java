@@ -2,7 +2,6 @@ package dev.postage.report.measure;
 
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.Leaks;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.launch.BenchmarkCase;
@@ -13,8 +12,6 @@ import dev.postage.report.launch.PlainRunner;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Sizes;
 import dev.postage.report.launch.classpath.ClassPath;
-import dev.postage.report.measure.heap.LeakFinder;
-import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -24,12 +21,9 @@ import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /**
  * Measures what messages cost, with a fresh JVM for each run.
@@ -38,9 +32,6 @@ import java.util.function.Function;
  * threads are measuring. An application that can be ended by a signal should close it in a shutdown hook.
  */
 public final class Engine implements AutoCloseable {
-    /** This JVM's default heap limit is a quarter of the machine's or container's memory, so this stands for about 3 GB. */
-    private static final long MIN_HEAP_LIMIT_BYTES = 700L << 20;
-
     private final Cleanup cleanup = new Cleanup();
     private final RunnerFactory runners;
     private volatile boolean closed;
@@ -83,7 +74,9 @@ public final class Engine implements AutoCloseable {
             if (programs.isPresent()) {
                 Scheduler schedule = new Scheduler(
                         programs.get(), judge, check, listener, result -> closed ? result : finished.add(result));
-                withLines(programs.get(), schedule.results(workers(programs.get(), call.value())), judge, listener)
+                explaining(listener)
+                        .ofPrograms(
+                                programs.get(), schedule.results(runners.workers(programs.get(), call.value())), judge)
                         .forEach(finished::add);
             }
             // one at a time, because services tend to share a database or a port
@@ -109,96 +102,11 @@ public final class Engine implements AutoCloseable {
             ScenarioPlan plan = runners.withoutScript(service.plan(), listener);
             List<ScenarioResult> rows =
                     new ServiceMeasurement(runners, call, plan, listener).results(service, request, judge);
-            return explained(rows, plan, request, listener);
+            return explaining(listener).ofService(rows, plan, request.series().lines());
         } catch (LaunchException e) {
             listener.failed(service.plan().name(), e.lastLines());
             return List.of(new Failed(service.plan().name(), e.getMessage()));
         }
-    }
-
-    private List<ScenarioRunner> workers(Request request, Cleanup call) throws LaunchException, InterruptedException {
-        List<ScenarioRunner> workers = new ArrayList<>();
-        while (workers.size() < request.workers()) {
-            workers.add(runners.counting(request.plans(), call));
-        }
-        if (hasSpareCapacity(workers.size())) {
-            workers.forEach(ScenarioRunner::startAhead);
-        }
-        return workers;
-    }
-
-    /** A JVM that starts ahead of its turn needs a processor of its own, and some memory. */
-    private static boolean hasSpareCapacity(int workers) {
-        Runtime runtime = Runtime.getRuntime();
-        return runtime.availableProcessors() >= 2 * workers && runtime.maxMemory() >= workers * MIN_HEAP_LIMIT_BYTES;
-    }
-
-    /** These runs wait until all scenarios are judged, so that they cannot disturb one. */
-    private List<ScenarioResult> withLines(
-            Request request,
-            List<ScenarioResult> results,
-            BiFunction<Cost, List<Limit>, Judged> judge,
-            Listener listener)
-            throws InterruptedException {
-        List<WorkerPool.Job<Engine, ScenarioResult>> jobs = new ArrayList<>();
-        for (ScenarioResult result : results) {
-            PlannedScenario planned = request.scenarios().get(jobs.size());
-            jobs.add(engine -> result instanceof Judged judged
-                    ? withLines(judged, planned.plan(), request, cost -> judge.apply(cost, planned.limits()), listener)
-                    : result);
-        }
-        return new WorkerPool<>(Collections.nCopies(request.independent() ? request.workers() : 1, this)).all(jobs);
-    }
-
-    private Judged withLines(
-            Judged judged, ScenarioPlan plan, Request request, Function<Cost, Judged> judge, Listener listener)
-            throws InterruptedException {
-        LineRun when = request.series().lines();
-        ScenarioPlan sized = LineRun.needsExplaining(judged) ? plan : plan.atLargestSize();
-        Judged steady = when.isFor(judged)
-                ? LineRun.apply(
-                        lines(sized, judged.cost(), LineMeasurement.ownCode(judged.cost()), request.owners(), listener),
-                        judged,
-                        judge)
-                : judged;
-        return explained(steady, plan, when, listener);
-    }
-
-    /** Adds the lines of the cold start and the holders of a leak, if the verdict calls for them. */
-    private Judged explained(Judged judged, ScenarioPlan plan, LineRun when, Listener listener)
-            throws InterruptedException {
-        Judged all = when.isForColdStartOf(judged)
-                ? judged.withLines(StartupLines.measure(this, plan, judged.cost(), List.of(), listener))
-                : judged;
-        return when.isFor(judged) ? withLeaks(all, plan, listener) : all;
-    }
-
-    LineCosts coldLines(ScenarioPlan plan, Cost cost, List<String> classes, Listener listener)
-            throws InterruptedException {
-        try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            if (plan.isService()) {
-                return new ServicePaths(runners, call.value(), runners.withoutScript(plan, listener), listener)
-                        .withCold(cost, classes);
-            }
-            ScenarioRunner runner = runners.byPath(plan, new TreeShape(true, false, false), call.value());
-            return new LineMeasurement(new NotifyingRunner(runner, plan, listener), Owners.standard())
-                    .withCold(cost, classes);
-        } catch (LaunchException e) {
-            return LineCosts.failed(e.getMessage());
-        }
-    }
-
-    private List<ScenarioResult> explained(
-            List<ScenarioResult> rows, ScenarioPlan plan, Request request, Listener listener)
-            throws InterruptedException {
-        List<ScenarioResult> all = new ArrayList<>();
-        for (ScenarioResult row : rows) {
-            all.add(
-                    row instanceof Judged judged
-                            ? explained(judged, plan, request.series().lines(), listener)
-                            : row);
-        }
-        return all;
     }
 
     /**
@@ -208,17 +116,7 @@ public final class Engine implements AutoCloseable {
      * @param plan the scenario that the cost was measured with
      */
     public Judged withLeaks(Judged judged, ScenarioPlan plan, Listener listener) throws InterruptedException {
-        if (!LeakFinder.isFor(judged)) {
-            return judged;
-        }
-        LineCosts lines = judged.cost().lines();
-        try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            return judged.withLines(lines.withLeaks(
-                    new LeakMeasurement(runners, call.value(), runners.withoutScript(plan, listener), listener)
-                            .of(judged)));
-        } catch (LaunchException e) {
-            return judged.withLines(lines.withLeaks(Leaks.failed(e.getMessage())));
-        }
+        return explaining(listener).withLeaks(judged, plan);
     }
 
     /**
@@ -229,12 +127,11 @@ public final class Engine implements AutoCloseable {
      */
     public LineCosts lines(ScenarioPlan plan, Cost cost, List<String> classes, Owners owners, Listener listener)
             throws InterruptedException {
-        try (Cleanup.Held<Cleanup> call = cleanup.hold(Cleanup::new, Cleanup::close)) {
-            ScenarioRunner runner = runners.byPath(plan, new TreeShape(false, false, false), call.value());
-            return new LineMeasurement(new NotifyingRunner(runner, plan, listener), owners).of(cost, classes);
-        } catch (LaunchException e) {
-            return LineCosts.failed(e.getMessage());
-        }
+        return explaining(listener).lines(plan, cost, classes, owners);
+    }
+
+    ExplainingRuns explaining(Listener listener) {
+        return new ExplainingRuns(runners, cleanup, listener);
     }
 
     /**

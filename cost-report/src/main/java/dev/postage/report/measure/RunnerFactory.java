@@ -16,6 +16,7 @@ import dev.postage.report.measure.runner.ServiceRunner;
 import dev.postage.report.measure.runner.SharedJvms;
 import dev.postage.report.measure.runner.SharedRunState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ import java.util.Optional;
  * Thread-safe.
  */
 final class RunnerFactory {
+    /** This JVM's default heap limit is a quarter of the machine's or container's memory, so this stands for about 3 GB. */
+    private static final long MIN_HEAP_LIMIT_BYTES = 700L << 20;
+
     private final Setting setting;
     private final Cleanup cleanup;
     private final Map<ChildJvm, SharedRunState> shared = new HashMap<>();
@@ -149,5 +153,23 @@ final class RunnerFactory {
             messaging = Optional.of(setting.broker().get().start(setting.jvm(), TempFolder.make(cleanup), cleanup));
         }
         return messaging;
+    }
+
+    /** A runner for each of the jobs that the request allows. */
+    List<ScenarioRunner> workers(Request request, Cleanup call) throws LaunchException, InterruptedException {
+        List<ScenarioRunner> workers = new ArrayList<>();
+        while (workers.size() < request.workers()) {
+            workers.add(counting(request.plans(), call));
+        }
+        if (hasSpareCapacity(workers.size())) {
+            workers.forEach(ScenarioRunner::startAhead);
+        }
+        return workers;
+    }
+
+    /** A JVM that starts ahead of its turn needs a processor of its own, and some memory. */
+    private static boolean hasSpareCapacity(int workers) {
+        Runtime runtime = Runtime.getRuntime();
+        return runtime.availableProcessors() >= 2 * workers && runtime.maxMemory() >= workers * MIN_HEAP_LIMIT_BYTES;
     }
 }

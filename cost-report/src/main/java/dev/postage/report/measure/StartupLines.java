@@ -31,6 +31,7 @@ public final class StartupLines {
     public static LineCosts measure(
             Engine engine, ScenarioPlan plan, Cost cost, List<String> classes, Listener listener)
             throws InterruptedException {
-        return engine.coldLines(plan, cost, classes.isEmpty() ? LineMeasurement.ownCode(cost) : classes, listener);
+        return engine.explaining(listener)
+                .coldLines(plan, cost, classes.isEmpty() ? LineMeasurement.ownCode(cost) : classes);
     }
 }

@@ -17,7 +17,7 @@ public final class StackOverflows {
         try {
             return read(new DiagnosticCommands(vm).run("VM.info"));
         } catch (ReflectiveOperationException | RuntimeException | LinkageError | OutOfMemoryError e) {
-            // nobody promises the command, and the counts are whole without it
+            // VM.info is not a standard command, and the counts do not depend on it
             return 0;
         }
     }

@@ -25,7 +25,7 @@ public record RowDetails(
     /** Ends the name of a row of failed requests. */
     public static final String FAILED = ServiceCounts.FAILED;
 
-    /** Those of an ordinary test. */
+    /** The details of an ordinary test. */
     public static final RowDetails TEST =
             new RowDetails(RowKind.TEST, false, false, false, Counts.ZERO, Counts.ZERO, false);
 

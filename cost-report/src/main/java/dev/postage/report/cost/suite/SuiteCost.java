@@ -63,7 +63,7 @@ public record SuiteCost(
         return methodCosts(tests);
     }
 
-    /** The same for some of the rows. */
+    /** The cost of each method and library in these rows, without callees and one-time work. */
     public static Map<MethodKey, Counts> methodCosts(List<TestCost> tests) {
         Map<MethodKey, Counts> costs = new HashMap<>();
         tests.stream()

@@ -110,7 +110,7 @@ public record TestCost(
                 .minus(details.map(known -> known.oneTime(phase)).orElse(Counts.ZERO));
     }
 
-    /** The same for all runs together. */
+    /** The row's own cost in all runs together. */
     public Counts ownInAllRuns() {
         return later.isEmpty() ? own(Phase.COLD) : own(Phase.COLD).plus(own(Phase.STEADY));
     }

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 final class Notes {
     private Notes() {}
 
-    /** What changes the meaning of the result: work that was not counted, and limits that did not apply. */
+    /** The notes that qualify the result: work that was not counted, and limits that did not apply. */
     static Content warnings(ReportDocument report) {
         // a failure may have room for only the first few
         return new Content()
@@ -66,7 +66,7 @@ final class Notes {
                 .items(Tone.FAINT, ClockNotes.dates(report));
     }
 
-    /** What was compared, and how far the JVMs were apart. */
+    /** The notes on what was compared, and on how far the JVMs were apart. */
     static Content background(ReportDocument report) {
         return new Content()
                 .items(Tone.FAINT, ExactnessFormatter.meanings(report))
@@ -75,7 +75,7 @@ final class Notes {
                 .items(Tone.FAINT, sharedJvms(report));
     }
 
-    /** Those of failed suites come first, because they may be the reason. */
+    /** The notes of failed suites come first, because they may explain the failure. */
     private static List<String> ofSuites(ReportDocument report, Predicate<TestSuite> chosen) {
         return report.suites().stream()
                 .filter(chosen)

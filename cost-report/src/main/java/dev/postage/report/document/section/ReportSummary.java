@@ -97,7 +97,7 @@ final class ReportSummary {
         return String.join("; ", parts);
     }
 
-    /** What a reader wants to know before any number. */
+    /** The conditions of the measurement, which the page shows above its numbers. */
     static List<String> conditions(ReportDocument report) {
         Stream<String> java = Stream.concat(
                         Stream.of(report.fingerprint()),

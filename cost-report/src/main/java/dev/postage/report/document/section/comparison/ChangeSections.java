@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What caused the changes against the baseline that broke no limit. */
+/** Explains the changes against the baseline that broke no limit. */
 public final class ChangeSections {
     private static final int MAX_NAMED = 5;
 

@@ -53,7 +53,7 @@ public final class Advice {
                 + limit.measure().displayName() + "<=" + actual.key() + "'";
     }
 
-    /** The same for the suites of a report, given their broken limits in the order in which it shows them. */
+    /** How to accept the growth of a report's suites, given their broken limits in the order shown. */
     public static Optional<String> toAcceptSuites(ReportDocument report, List<TestSuite.Check> shown) {
         List<Limit> broken =
                 shown.stream().flatMap(check -> check.limit().stream()).toList();

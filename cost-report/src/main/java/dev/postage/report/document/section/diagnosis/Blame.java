@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param culprits those of the steady cost or of the cold start
  */
 record Blame(Measured measured, Culprits culprits) {
-    /** What a terminal line has left for the names on a path. */
+    /** The columns that a terminal line has left for the names on a path. */
     private static final int PATH_WIDTH = 110;
 
     private static final String CALLS = " > ";

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** What follows the headline of a failure: the causes that the numbers alone would not show, and the lines to blame. */
+/** The causes and source lines that follow the headline of a failure. */
 public final class Diagnosis {
     /** The most specific come first. Only the first sentence precedes the lines. */
     private static final List<Function<Measured, List<Text>>> CAUSES = List.of(

@@ -72,7 +72,7 @@ public final class FailureSection {
                                 : LineSections.culprits(measured));
     }
 
-    /** What {@link #where} leaves out. */
+    /** The details of a failure that {@link #where} leaves out. */
     public static Section details(ReportDocument report) {
         Content content = new Content();
         breaches(report).forEach(measured -> {

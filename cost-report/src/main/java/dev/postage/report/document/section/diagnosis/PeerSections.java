@@ -27,11 +27,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a report says about socket options and the time that messages were blocked on peers. */
+/** Describes socket options and the time that messages were blocked on peers. */
 public final class PeerSections {
     private static final int MAX_ROWS = 5;
 
-    /** What is left of the line that opens a failure. */
+    /** The columns that the first line of a failure leaves for a statement. */
     private static final int ROOM_FOR_STATEMENT = 44;
 
     private PeerSections() {}

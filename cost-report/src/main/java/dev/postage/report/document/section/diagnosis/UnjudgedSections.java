@@ -62,7 +62,7 @@ public final class UnjudgedSections {
                         .toSection("Failed", Tone.BAD, Prominence.PROBLEM));
     }
 
-    /** What prevents the comparison has usually prevented saving the baseline too. */
+    /** An obstacle to the comparison has usually prevented saving the baseline too. */
     private static boolean alsoLacksBaseline(Measured measured) {
         return measured.verdict() == Word.NOT_COMPARABLE
                 && !measured.comesFromTest()

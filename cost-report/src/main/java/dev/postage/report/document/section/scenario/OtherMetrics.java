@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What follows the main table: the metrics that have no column there, and their items. */
+/** The metrics that have no column in the main table, and their items. */
 public final class OtherMetrics {
     private OtherMetrics() {}
 
@@ -69,7 +69,7 @@ public final class OtherMetrics {
         return unlessEmpty(table).toSection("All other metrics", Tone.STRONG, Prominence.DETAIL);
     }
 
-    /** The same in sentences, for a single test. */
+    /** The other metrics in sentences, for a single test. */
     public static Content inWords(ReportDocument report) {
         Content content = new Content();
         for (Measured measured : report.measured()) {

@@ -44,7 +44,7 @@ public final class SizeDiagnosis {
                 .toList();
     }
 
-    /** What the worst class will cost at a larger size. */
+    /** Predicts the cost of the fastest-growing metric at a larger size. */
     public static Content outlook(Measured measured) {
         Content content = new Content();
         worseClasses(measured).stream()

@@ -185,7 +185,7 @@ public final class SizeSections {
                 .orElse("");
     }
 
-    /** The same for a table of all scenarios; the empty string unless they agree. */
+    /** The size to name in the title of a table of all scenarios; empty unless they share one. */
     public static String atSize(ReportDocument report) {
         List<String> all =
                 report.measured().stream().map(SizeSections::atSize).distinct().toList();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What the tests of each module cost at two commits. Modules that fail come first, then those with notices, then those that changed most. */
+/** Each module's tests at two commits, ordered by failures, then notices, then the size of the change. */
 public final class ModuleTable {
     private final List<Row> modules;
 

@@ -60,7 +60,7 @@ final class SuiteMetrics {
         return more == 0 ? content : content.paragraph(Content.andMore(more, "test"));
     }
 
-    /** What a test is sorted by, worked out once for each of thousands. */
+    /** A test's sort key, which is computed once because a suite can have thousands of tests. */
     private record Rank(Test test, boolean unchanged, boolean onlyLowLevel) {}
 
     private boolean hasAny(Test test) {

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 public record SuiteWarnings(TestSuite suite, boolean upgrade) {
     private static final int MAX_NAMED = 3;
 
-    /** What was left out, not checked, or waived. */
+    /** Sentences about whatever was left out, not checked, or waived. */
     public List<String> warnings() {
         List<String> notes =
                 new ArrayList<>(suite.notCompared().map(SuiteWarnings::gaps).orElse(List.of()));

@@ -1,0 +1,93 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.baseline.Baseline;
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.BackgroundCost;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.runs.ServiceRow;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses and checks the limits of one scenario.
+ *
+ * @param withDefaults whether the default limits apply, or are only listed as unchecked
+ */
+record ScenarioLimits(
+        Cost cost, Optional<Baseline> known, List<Limit> defaults, boolean withDefaults, AppliedLimits chosen) {
+
+    static ScenarioLimits of(Cost cost, Optional<Baseline> known, List<Limit> configured, List<ScopedLimit> given) {
+        // without an entry nothing can grow, and today's defaults are only listed as unchecked
+        List<Limit> defaults = known.flatMap(Baseline::entry)
+                .map(recorded -> DefaultLimits.applicable(recorded, cost))
+                .orElseGet(Limit::builtIn);
+        boolean apply = known.filter(entry -> takesDefaults(cost, entry)).isPresent();
+        AppliedLimits chosen = AppliedLimits.choose(
+                List.of(cost.scenario().name()), configured, applicable(given, cost), apply ? defaults : List.of());
+        return new ScenarioLimits(cost, known, defaults, apply, chosen);
+    }
+
+    /** @param whole the cost at today's prices */
+    VerdictChoice check(Cost whole) {
+        Optional<Recorded> before = known.flatMap(Baseline::entry);
+        List<Verdict.Obstacle> obstacles = ComparabilityCheck.between(before, cost, chosen.applied());
+        Optional<Recorded> saved = before.filter(any -> obstacles.stream().allMatch(Verdict.Obstacle::ofAPart));
+        Optional<ScenarioOnPlatform> platform = saved.flatMap(recorded -> ScenarioOnPlatform.of(recorded, whole));
+        Optional<Recorded> comparable =
+                platform.map(ScenarioOnPlatform::baseline).or(() -> saved);
+        List<LimitCheck> stated = stated(comparable, platform.map(ScenarioOnPlatform::share));
+        List<LimitCheck> checks = withDefaults && comparable.isPresent()
+                ? ComplexityLimits.withDefaults(stated, comparable.get(), cost)
+                : stated;
+        return new VerdictChoice(cost, known, comparable, platform.map(ScenarioOnPlatform::build), checks, obstacles);
+    }
+
+    /** The checks that were made, followed by the default limits that did not apply. */
+    List<LimitCheck> withUnchecked(VerdictChoice findings) {
+        Stream<LimitCheck> skipped = findings.comparable().stream()
+                .flatMap(recorded -> AppliedLimits.remainingDefaults(defaults, chosen.applied()).stream()
+                        .filter(limit -> cost.metrics().contains(limit.measure().id()))
+                        .map(limit -> LimitChecker.unchecked(limit, cost, recorded)));
+        return Stream.concat(findings.checks().stream(), skipped).toList();
+    }
+
+    private List<LimitCheck> stated(Optional<Recorded> comparable, Optional<ScenarioOnPlatform.Share> platform) {
+        return chosen.applied().stream()
+                .filter(limit -> cost.metrics().contains(limit.measure().id()))
+                .filter(limit -> !ComplexityLimits.lacksSizes(limit, cost))
+                .filter(limit -> ComparabilityCheck.uncountedOneTimeWork(limit, comparable, cost)
+                        .isEmpty())
+                .map(limit -> LimitChecker.check(
+                        limit,
+                        cost,
+                        comparable.filter(recorded -> recorded.figures()
+                                .metrics()
+                                .contains(limit.measure().id())),
+                        platform))
+                .toList();
+    }
+
+    /** Only a service as a whole retains memory, so a pattern that includes it does not limit that of its parts. */
+    private static List<ScopedLimit> applicable(List<ScopedLimit> commandLine, Cost cost) {
+        Optional<String> service =
+                cost.serviceRow().filter(row -> !row.isTotal()).map(ServiceRow::service);
+        return commandLine.stream()
+                .filter(scoped -> !ComplexityLimits.isMeantForEndpoints(scoped, cost))
+                // allowing other threads to grow everywhere must not fail the scenarios that have none
+                .filter(scoped -> !scoped.limit().measure().id().type().isBackground()
+                        || !scoped.limit().needsBaseline()
+                        || cost.metrics().contains(BackgroundCost.METRIC))
+                .filter(scoped -> !scoped.limit().measure().id().type().isRetained()
+                        || service.filter(scoped.scenarios()::matches).isEmpty())
+                .toList();
+    }
+
+    /** Without their spread on both sides, numbers that vary would break the default limits by chance. */
+    private static boolean takesDefaults(Cost cost, Baseline baseline) {
+        return cost.scenario().expectation() != Expectation.VARIES
+                || (baseline.entry().filter(Recorded::declaredToVary).isPresent()
+                        && Recorded.of(cost).declaredToVary());
+    }
+}
