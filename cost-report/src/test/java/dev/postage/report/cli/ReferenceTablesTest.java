@@ -11,10 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -108,22 +111,24 @@ final class ReferenceTablesTest {
 
     @Test
     void listsEveryDefaultLimit() throws IOException {
-        assertHas(
-                "limits.md",
-                header("#", "for", "limits")
-                        + Stream.of(LimitProfile.values())
-                                .map(profile -> row(number(profile), profile.appliesTo(), limits(profile)))
-                                .collect(Collectors.joining()));
+        EnumSet<LimitProfile> legacy = EnumSet.of(LimitProfile.LEGACY, LimitProfile.LEGACY_FIRST_RUN);
+        assertHas("limits.md", table(EnumSet.complementOf(legacy)));
+        assertHas("older-baselines.md", table(legacy));
     }
 
-    private static String number(LimitProfile profile) {
-        return Integer.toString(List.of(LimitProfile.values()).indexOf(profile) + 1);
+    private static String table(Set<LimitProfile> profiles) {
+        return header("profile", "for", "limits")
+                + profiles.stream()
+                        .map(profile -> row(name(profile), profile.appliesTo(), limits(profile)))
+                        .collect(Collectors.joining());
+    }
+
+    private static String name(LimitProfile profile) {
+        return "**" + profile.name().toLowerCase(Locale.ROOT).replace('_', ' ') + "**";
     }
 
     private static String limits(LimitProfile profile) {
-        return profile.refines()
-                        .map(base -> "as in row " + number(base) + ", but with ")
-                        .orElse("")
+        return profile.refines().map(base -> name(base) + ", but with ").orElse("")
                 + Stream.of(MetricType.values())
                         .flatMap(metric ->
                                 profile
