@@ -160,7 +160,7 @@ public record Fingerprint(SortedMap<String, String> entries) {
      * without any. A hidden value matches every value.
      */
     public List<Difference> obstaclesTo(Fingerprint later) {
-        return differencesTo(later).stream()
+        return differencesTo(LegacyForkOptions.align(this, later)).stream()
                 .filter(Difference::preventsComparison)
                 .toList();
     }
@@ -180,10 +180,6 @@ public record Fingerprint(SortedMap<String, String> entries) {
 
         private boolean preventsComparison() {
             if (before.isPresent() && now.isPresent() && Redaction.match(name, before.get(), now.get())) {
-                return false;
-            }
-            // older baselines of benchmarks lack the stack size of @Fork, which changes no count
-            if (name.equals(FLAGS) && before.equals(now.map(flags -> flags.replaceAll(" -Xss[0-9]+k", "")))) {
                 return false;
             }
             boolean both = before.isPresent() && (now.isPresent() || name.startsWith(INPUT));
