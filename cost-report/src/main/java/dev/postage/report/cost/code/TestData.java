@@ -48,11 +48,18 @@ public final class TestData {
      * The data of one test.
      *
      * @param providers the methods that make its arguments
+     * @param legacyDigest what a release that only knew the default folders would have saved
      */
-    public record Sources(String digest, List<MethodCode> providers) {
+    public record Sources(String digest, List<MethodCode> providers, String legacyDigest) {
+        /** Also matches a baseline that saw only this part of the data. */
+        public Sources withLegacy(Sources part) {
+            return new Sources(digest, providers, part.digest);
+        }
+
         /** Whether a baseline with this digest and this code had other data. */
         public boolean differFrom(String savedDigest, SavedCode saved) {
-            return !digest.equals(savedDigest) || providers.stream().anyMatch(saved::hasOtherVersionOf);
+            boolean same = digest.equals(savedDigest) || legacyDigest.equals(savedDigest);
+            return !same || providers.stream().anyMatch(saved::hasOtherVersionOf);
         }
     }
 
@@ -111,9 +118,10 @@ public final class TestData {
                 .mapToLong(path -> checksums.computeIfAbsent(path, checksum::applyAsLong))
                 .sorted()
                 .forEach(digest::add);
+        String hex = digest.shortHex();
         return arguments.isEmpty() && files.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Sources(digest.shortHex(), methods(arguments).toList()));
+                : Optional.of(new Sources(hex, methods(arguments).toList(), hex));
     }
 
     /** The methods that make arguments for some of these tests, and that no test or set-up uses otherwise. */

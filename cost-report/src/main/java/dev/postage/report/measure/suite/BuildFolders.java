@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.TestData;
+import dev.postage.report.runs.MethodKey;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -132,6 +134,29 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
         }
         return new TestData(
                 classes, resources.keySet(), path -> checksum(resources.get(path)), path -> start(resources.get(path)));
+    }
+
+    /**
+     * The data of each of these tests that has any. An older baseline only covers the default folders. That must not
+     * make a test look edited, which would excuse its growth.
+     */
+    Map<MethodKey, TestData.Sources> sources(TestData data, Set<MethodKey> tests) throws IOException {
+        Map<MethodKey, TestData.Sources> sources = new HashMap<>();
+        tests.forEach(test -> data.of(test).ifPresent(found -> sources.put(test, found)));
+        BuildFolders usual = new BuildFolders(module, output);
+        if (!sources.isEmpty() && !usual.testFolders().equals(testFolders())) {
+            TestData legacy = usual.testData(usual.classes(true));
+            sources.replaceAll(
+                    (test, found) -> legacy.of(test).map(found::withLegacy).orElse(found));
+        }
+        return sources;
+    }
+
+    private Set<Path> testFolders() {
+        return Stream.of(layout.tests(), layout.testResources(), List.of(module.resolve("src/test/resources")))
+                .flatMap(List::stream)
+                .filter(Files::isDirectory)
+                .collect(Collectors.toSet());
     }
 
     /** A build may also pick resources from among its code, from its own output, or from the whole module. */

@@ -145,7 +145,7 @@ final class CodeReader {
             built.addAll(build.classes(false));
             built.addAll(tests);
             TestData ofBuild = build.testData(tests);
-            rows.forEach(row -> ofBuild.of(row).ifPresent(sources -> data.put(row, sources)));
+            data.putAll(build.sources(ofBuild, rows));
             providers.addAll(ofBuild.providers(rows));
         }
         return new ProjectFiles(classes.classes(), built, data, providers);
