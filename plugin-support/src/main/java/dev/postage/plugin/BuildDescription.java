@@ -2,11 +2,13 @@ package dev.postage.plugin;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Tells {@code postage read} where a module's classes and test resources are. All paths are absolute, and need not
@@ -24,11 +26,12 @@ public record BuildDescription(
         Collection<File> otherClasses,
         Collection<File> testResources) {
     private static final String FILE = "build-folders.tsv";
+    private static final Pattern HEAD = Pattern.compile("module\t[^\n]*\noutput\t");
 
     /**
      * Writes the description beside the counts. Its paths are relative, so it can come from another machine's cache.
      *
-     * @throws PostageException if it cannot be written
+     * @throws PostageException if it cannot be written, or a user's file has its name
      */
     public void writeTo(CountsFolder counts) throws PostageException {
         Path folder = ScenarioCommands.create(counts.path());
@@ -40,9 +43,17 @@ public record BuildDescription(
         lines.addAll(rows(folder, "other-classes", otherClasses));
         lines.addAll(rows(folder, "test-resources", testResources));
         try {
+            requireOwn(folder.resolve(FILE));
             Files.write(folder.resolve(FILE), lines);
         } catch (IOException e) {
             throw new PostageException("Could not write " + folder.resolve(FILE) + ": " + e, e);
+        }
+    }
+
+    private static void requireOwn(Path file) throws IOException, PostageException {
+        String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        if (!text.isEmpty() && !HEAD.matcher(text).lookingAt()) {
+            throw new PostageException(file + " exists, and Postage did not write it. Move it to another folder.");
         }
     }
 

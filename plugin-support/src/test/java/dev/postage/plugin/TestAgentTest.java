@@ -71,6 +71,19 @@ final class TestAgentTest {
         assertThat(folder.toFile().list()).containsExactly("coverage.json");
     }
 
+    @Test
+    void replacesOnlyItsOwnDescriptionOfTheBuild() throws Exception {
+        BuildDescription build =
+                new BuildDescription(folder.toFile(), folder.toFile(), List.of(), List.of(), List.of(), List.of());
+        CountsFolder counts = new CountsFolder(folder);
+        build.writeTo(counts);
+        build.writeTo(counts);
+        Path foreign = Files.writeString(folder.resolve("build-folders.tsv"), "module\towner\nshop\tAnn");
+
+        assertThatThrownBy(() -> build.writeTo(counts)).hasMessageContaining("Postage did not write it");
+        assertThat(foreign).hasContent("module\towner\nshop\tAnn");
+    }
+
     private Path preparedCache(String options) throws PostageException {
         TestAgent agent = agent(options);
         agent.prepare();
