@@ -26,14 +26,15 @@ record BuildEnvironment(Map<String, String> variables) {
 
     /** Build servers set many variables with these prefixes, so one only counts if the project spells out its name. */
     private static final Pattern OF_SERVERS =
-            Pattern.compile("(GITHUB|RUNNER|ACTIONS|CI|BUILD|GIT|JOB|BUILDKITE|CIRCLE|BITBUCKET)_(.*)");
+            Pattern.compile("(GITHUB|RUNNER|ACTIONS|CI|BUILD|GIT|BUILDKITE|CIRCLE|BITBUCKET|POSTAGE)_(.*)");
 
     /** What follows such a prefix in a variable that identifies a job or a commit. */
     private static final Pattern IDENTIFIER = Pattern.compile(
             "(.*_|BUILD|SOURCE)?(UUID|I?ID|NUM|NUMBER|ATTEMPT|SHA1?|COMMIT|REF|BRANCH|TAG|NAME|URL|TIMESTAMP|ACTOR)|COMMIT_.*|SOURCEVERSION|STEP_SUMMARY|OUTPUT");
 
     private static final Pattern PER_PROCESS = Pattern.compile(
-            "POSTAGE_.*|GITHUB_(ENV|PATH)|SSH_(AUTH_SOCK|AGENT_PID|CLIENT|CONNECTION|TTY)|INVOCATION_ID|JOURNAL_STREAM|(OLD)?PWD|HOSTNAME");
+            "POSTAGE_CACHE|GITHUB_(ENV|PATH)|JOB_(ID|(BASE_)?NAME|(DISPLAY_)?URL)"
+                    + "|SSH_(AUTH_SOCK|AGENT_PID|CLIENT|CONNECTION|TTY)|INVOCATION_ID|JOURNAL_STREAM|(OLD)?PWD|HOSTNAME");
 
     /** Unlike {@code SORT_KEY} or {@code PASSWORD_ENCODER}, such a name leaves no doubt. */
     private static final Pattern CREDENTIAL = Pattern.compile(
@@ -69,7 +70,7 @@ record BuildEnvironment(Map<String, String> variables) {
         Matcher server = OF_SERVERS.matcher(name);
         return !PER_PROCESS.matcher(name).matches()
                 && (server.matches()
-                        ? named.variables().contains(name)
+                        ? named.spellsOut(name)
                                 && !IDENTIFIER.matcher(server.group(2)).matches()
                         : named.covers(name));
     }

@@ -60,6 +60,12 @@ record SettingNames(Set<String> variables, Set<String> properties) {
         }
     }
 
+    /** Whether the project has this variable's full name, or that of the property to which it binds. */
+    boolean spellsOut(String variable) {
+        return variables.contains(variable)
+                || properties.contains(variable.replace("_", "").toLowerCase(Locale.ROOT));
+    }
+
     /** Whether the project may read this environment variable. */
     boolean covers(String variable) {
         StringBuilder start = new StringBuilder();

@@ -57,6 +57,7 @@ final class SuiteCacheIT {
                 @ConfigurationProperties("shop") @ConfigMapping(prefix = "my-cart") @Value("${tax.top-rate:19}")
                 getenv("COUNTRY_CODE"); getenv("SORT_KEY"); getenv("BUILD_MODE"); getenv().get("mode"); getenv("VAT_" + land);
                 @Value("${discount}") @ConfigProperty(name = "greeting")
+                @ConfigurationProperties("job") @Value("${runner.pool-size}") getenv("POSTAGE_RATE");
                 """);
         Files.writeString(project.resolve("application.yml"), "stock:\n  term: 1\nbuild:\n  id: 1\n");
         sh("git init -q && echo .env > .gitignore && git add . && git commit -qm Start");
@@ -127,6 +128,11 @@ final class SuiteCacheIT {
         "SHOP_PASSWORD_ENCODER, bcrypt, argon2, false",
         "SHOP_CHECK_TOKEN, enabled, disabled, false",
         "BUILD_MODE, quick, full, false",
+        "JOB_BATCH_SIZE, 10, 100, false",
+        "JOB_QUEUE_NAME, orders, returns, false",
+        "JOB_NAME, PR-1, PR-2, true",
+        "RUNNER_POOL_SIZE, 1, 8, false",
+        "POSTAGE_RATE, flat, zoned, false",
         "mode, quick, full, false",
         "VAT_DE, 7, 19, false",
         "SHOP_PASSWORD, hunter2, hunter3, true",
