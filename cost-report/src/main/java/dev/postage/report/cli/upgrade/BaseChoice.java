@@ -31,7 +31,7 @@ public interface BaseChoice {
     static BaseChoice exactly(String revision, Map<String, String> environment) {
         return (repository, snapshot) -> {
             String hash = repository.commit(revision);
-            MergeBaseChoice.requireChange(new BuildEvent(environment), hash, snapshot);
+            MergeBaseChoice.requireChange(new BuildEvent(environment), revision, hash, repository, snapshot);
             int behind = repository.history(snapshot).commitsBehind(hash);
             String note = "This branch is " + PlainText.counted(behind, "commit") + " behind " + revision
                     + ", so it may be blamed for code that it never touched. To compare with the merge base, run: "

@@ -33,15 +33,22 @@ record MergeBaseChoice(Optional<String> revision, BuildEvent event) implements B
                 return beforePush(history, event.beforePush().get(), base);
             }
         }
-        requireChange(event, base.hash(), snapshot);
+        requireChange(event, revision.orElse(""), base.hash(), repository, snapshot);
         String note = "There is no change to check, because " + base.branch()
                 + " already has everything in the working tree. To check the last commit, run: postage compare HEAD~";
         return described(base, repository.changedFiles(base.hash(), snapshot).isEmpty() ? List.of(note) : List.of());
     }
 
     /** Keeps a pull request from passing because it was compared with itself. */
-    static void requireChange(BuildEvent event, String base, String snapshot) throws LaunchException {
-        if (base.equals(snapshot) && event.pullRequest().isPresent()) {
+    static void requireChange(BuildEvent event, String revision, String base, WorkingCopy repository, String snapshot)
+            throws LaunchException, InterruptedException {
+        Optional<PullRequest> request = event.pullRequest();
+        // a job's stray files are no change to the target, but 'compare HEAD' asks for just such files
+        boolean namesTarget = request.filter(pull -> ("/" + revision).endsWith("/" + pull.target()))
+                .isPresent();
+        if (namesTarget
+                ? !repository.history(snapshot).hasCommitsBeyond(base)
+                : request.isPresent() && base.equals(snapshot)) {
             throw new LaunchException("there is no change to check in this pull request, because the base that you"
                     + " named is the commit being built. Run 'postage compare' without a base, to take it from the"
                     + " build server");
