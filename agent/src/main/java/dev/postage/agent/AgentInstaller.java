@@ -44,6 +44,7 @@ import dev.postage.agent.instrument.plan.DeliveryPoints;
 import dev.postage.agent.instrument.plan.TestMethods;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.library.request.Hooks;
+import dev.postage.agent.library.request.RowsVersion;
 import dev.postage.agent.options.AgentOptions;
 import dev.postage.agent.options.CountingUnitDetector;
 import dev.postage.agent.probe.Probes;
@@ -123,7 +124,9 @@ final class AgentInstaller {
             AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
         }
         LibraryCheck libraries = new LibraryCheck(options.pinned());
-        PostageRequests.rowsVersion = options.rowsVersion();
+        RowsVersion rows = new RowsVersion(options.rowsVersion());
+        PostageRequests.followsAnswers = rows.followsAnswers();
+        PostageRequests.findsHandlers = rows.findsHandlers();
         PostageHandlers.starting = options.requestThreads();
         Optional<Hooks> hooks = options.requests()
                 ? Optional.of(new Hooks(options.requestThreads(), options.rowsVersion(), libraries))

@@ -11,9 +11,6 @@ public final class PostageAnswers {
     /** The slot of its round trips. */
     public static final int ROUND_TRIPS_SLOT = 2;
 
-    /** Earlier versions of the rows leave every round trip with the thread that reads. */
-    private static final int SINCE_ROWS_VERSION = 2;
-
     private PostageAnswers() {}
 
     /** The current thread adds a command to a queue that another thread will write for everyone. */
@@ -79,9 +76,7 @@ public final class PostageAnswers {
 
     /** The current thread's counters; null if it is muted, or if round trips stay with their readers. */
     private static PostageThread following() {
-        return PostageRequests.serving && PostageRequests.rowsVersion >= SINCE_ROWS_VERSION
-                ? PostageRequests.counting()
-                : null;
+        return PostageRequests.serving && PostageRequests.followsAnswers ? PostageRequests.counting() : null;
     }
 
     private static void add(PostageSocket socket, PostageRequest request, PostageOrigin origin) {

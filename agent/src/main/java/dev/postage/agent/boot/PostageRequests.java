@@ -8,8 +8,11 @@ import jdk.internal.vm.annotation.DontInline;
  */
 public final class PostageRequests {
 
-    /** The version of the rules that give work to rows; 1 or more. */
-    public static int rowsVersion;
+    /** Whether a round trip follows its request. */
+    public static boolean followsAnswers;
+
+    /** Whether a lambda listener gets a row. */
+    public static boolean findsHandlers;
 
     /** Whether any request has begun. */
     public static boolean serving;

@@ -86,7 +86,7 @@ public final class InvocationCosts {
     /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
     public void enters(
             PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
-        boolean inRow = delivery && requests.isPresent() && PostageRequests.rowsVersion > 1;
+        boolean inRow = delivery && requests.isPresent() && PostageRequests.findsHandlers;
         InvocationStatistics lambda = inRow ? points.lambdaListener(classNumber, method) : null;
         InvocationStatistics point = lambda != null ? lambda : points.point(classNumber, method, self, call);
         if (point != null) {

@@ -6,6 +6,7 @@ import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoint;
 import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.library.request.Hooks;
+import dev.postage.agent.library.request.RowsVersion;
 import dev.postage.agent.metrics.ExtraMetrics;
 import dev.postage.agent.metrics.OwnCallsMetric;
 import dev.postage.agent.sites.BuiltInMetric;
@@ -191,7 +192,7 @@ final class OptionParser {
     /** Whoever names tests or a delivery point for a JVM of their own has said what to count. */
     private boolean findsHandlers() {
         boolean told = !tests.isEmpty() || (!deliveries.isEmpty() && !requests.equals("threads"));
-        return rowsVersion > 1 && !pinned && (!told || !own.isEmpty());
+        return new RowsVersion(rowsVersion).findsHandlers() && !pinned && (!told || !own.isEmpty());
     }
 
     private List<ExtraMetric> extraMetrics(Optional<OwnCode> handlers) {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param details by the names of the entries; those that an earlier release or agent measured have none
  * @param code the code that the tests ran
  * @param strict whether small growth fails its gate too
- * @param version that of the file, which keeps the verdicts of its version; 4 stands for the earlier ones too
+ * @param format the rules that go with the version of the file
  * @param duplicates the names of the entries that a merge has left twice
  * @param outside the work outside the rows; empty before version 6
  */
@@ -40,7 +40,7 @@ public record SavedSuite(
         SavedCode code,
         Drift drift,
         boolean strict,
-        int version,
+        SuiteFormat format,
         Set<String> duplicates,
         Optional<OutsideWork> outside) {
 
@@ -149,19 +149,9 @@ public record SavedSuite(
         }
     }
 
-    /** Whether the file has version 4 or an earlier one. */
-    public boolean released() {
-        return version <= 4;
-    }
-
-    /** Whether its verdicts take renames and test data into account. */
-    public boolean followsTests() {
-        return version >= 6;
-    }
-
     /** This baseline with the names that its classes, methods and tests have in a suite. */
     public SavedSuite renamedFor(SuiteCost suite) {
-        return followsTests() ? SuiteRenamer.rename(this, suite) : this;
+        return format.followsTests() ? SuiteRenamer.rename(this, suite) : this;
     }
 
     /** The entry for a test's first runs ({@link Phase#COLD}) or later runs, under either of its names and with its drift. */
@@ -186,7 +176,7 @@ public record SavedSuite(
     }
 
     private boolean hasOwnThreadOnly(TestCost test) {
-        return released()
+        return !format.countsHandedOver()
                 || findAsWritten(test, Phase.COLD)
                         .filter(entry -> entry.details().map(Details::ownThread).orElse(true))
                         .isPresent();
@@ -194,7 +184,7 @@ public record SavedSuite(
 
     /** Whether a test of this suite ran with other data than in the baseline, or got further, so that its cost says nothing about the code. */
     public boolean hasOtherData(TestCost test, SuiteCost suite) {
-        return followsTests()
+        return format.followsTests()
                 && test.row().kind() == RowKind.TEST
                 && (hasOtherRuns(test) || hasOtherSources(test, suite) || isRepaired(test));
     }

@@ -79,13 +79,14 @@ public final class SuiteBaseline {
                 SavedCode.NONE,
                 Drift.NONE,
                 false,
-                SuiteFileWriter.VERSION,
+                SuiteFormat.CURRENT,
                 Set.of(),
                 Optional.empty());
         SavedSuite renewed =
                 new SuiteUpdate(earlier.map(saved -> saved.renamedFor(suite)).orElse(empty), suite, renewal).result();
         String text = SuiteFileWriter.text(renewed);
-        if (earlier.filter(saved -> !saved.released() && saved.duplicates().isEmpty())
+        if (earlier.filter(saved ->
+                        saved.format().mergeable() && saved.duplicates().isEmpty())
                 .map(SuiteFileWriter::text)
                 .equals(Optional.of(text))) {
             // a checkout or a merge may have changed its line ends or the order of its lines
@@ -93,7 +94,8 @@ public final class SuiteBaseline {
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path attributes = file.resolveSibling(".gitattributes");
-        if (earlier.map(SavedSuite::released).orElse(true) && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
+        if (earlier.filter(saved -> saved.format().mergeable()).isEmpty()
+                && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
             OutputFile.write(attributes, GIT_ATTRIBUTES);
         }
         OutputFile.write(file, (LeadingComments.of(file) + text).replace("\n", lineEnding()));

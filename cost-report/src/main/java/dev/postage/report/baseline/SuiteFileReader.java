@@ -23,7 +23,7 @@ final class SuiteFileReader {
     private final List<Line> drift = new ArrayList<>();
     private final Map<String, List<Line>> entries = new LinkedHashMap<>();
     private final Set<String> duplicates = new HashSet<>();
-    private int version = 4;
+    private SuiteFormat format = SuiteFormat.of(4);
     private boolean complete;
     private boolean strict = true;
 
@@ -33,8 +33,9 @@ final class SuiteFileReader {
         if (!lines.isEmpty() && lines.get(0).text().matches("baseline-version [1-4]|postage tests 1")) {
             return file;
         }
-        version = !lines.isEmpty() && lines.get(0).text().equals("baseline-version 5") ? 5 : SuiteFileWriter.VERSION;
-        Header.read(lines, "baseline-version " + version);
+        boolean fifth = !lines.isEmpty() && lines.get(0).text().equals("baseline-version 5");
+        format = fifth ? SuiteFormat.of(5) : SuiteFormat.CURRENT;
+        Header.read(lines, "baseline-version " + format.version());
         int shared = lines.stream().map(Line::text).toList().indexOf(BaselineWriter.SHARED);
         if (shared < 0) {
             throw lines.get(lines.size() - 1).cutOff("the final section 'all scenarios' is missing");
@@ -97,7 +98,7 @@ final class SuiteFileReader {
 
     /** As {@link SuiteLines#read}. */
     boolean read(Line line) {
-        return more.read(line, version <= 4);
+        return more.read(line, !format.mergeable());
     }
 
     /** What has been read, together with the entries of the same file. */
@@ -108,7 +109,7 @@ final class SuiteFileReader {
                 more.code(complete),
                 Drift.read(drift),
                 strict,
-                version,
+                format,
                 duplicates,
                 outside.stream().reduce(OutsideWork::max));
     }

@@ -34,7 +34,6 @@ import java.util.stream.Collectors;
  * lines of one method or test from those of the next.
  */
 final class SuiteFileWriter {
-    static final int VERSION = 6;
 
     static final String COMPLETE = "inventory complete";
     static final String STRICT = "gate strict";
@@ -62,7 +61,8 @@ final class SuiteFileWriter {
                     .orElse("");
             file.add(SavedSuite.rowName(name), folded(entries.section(name, entry) + details));
         });
-        return LeadingComments.GENERATED_FILE + "\n" + Header.text("baseline-version " + suite.version())
+        return LeadingComments.GENERATED_FILE + "\n"
+                + Header.text("baseline-version " + suite.format().version())
                 + (suite.strict() ? STRICT : DEFAULT) + "\n"
                 + (suite.code().inventory().complete() ? COMPLETE + "\n" : "")
                 + suite.outside().map(SuiteLines::format).orElse("")

@@ -65,7 +65,7 @@ final class SuiteUpdate {
                 code,
                 earlier.drift().plus(renewal.cause().orElse(""), drift, current).without(rewritten),
                 renewal.strict(),
-                SuiteFileWriter.VERSION,
+                SuiteFormat.CURRENT,
                 Set.of(),
                 renewal.outside());
     }

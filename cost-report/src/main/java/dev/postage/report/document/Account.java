@@ -6,16 +6,20 @@ import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.MethodGrowth;
+import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.accept.Acceptance;
+import dev.postage.report.verdict.account.ExitPolicy;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds up what a report has checked, for scenarios, services and suites alike, and keeps it from passing if that is too little. */
+/** Adds up what a report has checked, for scenarios, services and suites alike. */
 public record Account(ReportDocument report) {
     /** How a row ends, in the order in which the last line counts them. */
     public enum Result {
@@ -33,29 +37,20 @@ public record Account(ReportDocument report) {
         FAILED
     }
 
-    /**
-     * The same report, with exit code 4 if it would pass although nothing was checked. If it lacks a module, the others must
-     * have checked all of the change.
-     *
-     * @param allChanges whether that also applies if any changed method was not checked
-     */
+    /** Returns the report with the exit code that an {@link ExitPolicy} gives it for what it has checked. */
     public ReportDocument settled(boolean allChanges) {
-        boolean lacksModules = !uncheckedModules().isEmpty();
-        boolean required = allChanges || lacksModules;
         boolean otherLibraries =
                 report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent();
-        boolean tooLittle = report.outcome() == ExitCode.WITHIN_LIMITS
-                && (checkedNothing()
-                        || (required && !uncheckedMethods().isEmpty())
-                        || (lacksModules && otherLibraries));
-        int exitCode = tooLittle ? ExitCode.NOT_COMPARABLE.code() : report.exitCode();
+        ExitPolicy policy = new ExitPolicy(allChanges, !uncheckedModules().isEmpty(), otherLibraries);
+        boolean missedChanges = !uncheckedMethods().isEmpty();
+        Optional<ExitCode> code = policy.overrule(report.outcome(), checkedNothing(), missedChanges);
         List<TestSuite> suites = report.suites().stream()
                 .map(suite -> suite.with(
                         suite.label(),
-                        tooLittle ? exitCode : suite.exitCode(),
-                        suite.account().map(own -> own.requiring(required && tooLittle))))
+                        code.map(ExitCode::code).orElse(suite.exitCode()),
+                        suite.account().map(own -> own.requiring(policy.requiresAllChanges() && code.isPresent()))))
                 .toList();
-        return report.with(exitCode, suites);
+        return report.with(code.map(ExitCode::code).orElse(report.exitCode()), suites);
     }
 
     /** The same report, in which the tests of these modules are missing or could not be compared. */
@@ -96,7 +91,7 @@ public record Account(ReportDocument report) {
         return methods(method -> true);
     }
 
-    /** Those that no checked row of any suite ran, and that no compared scenario lists among its methods or blames. */
+    /** The changed methods that no checked row of a suite ran, and that no compared scenario lists or blames. */
     public List<ChangedCode> uncheckedMethods() {
         Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
         Set<MethodKey> inScenarios = report.measured().stream()
@@ -195,7 +190,7 @@ public record Account(ReportDocument report) {
         suite.limits(Outcome.HELD).forEach(check -> rows.put(check.test(), Result.PASS));
         suite.notices().forEach(notice -> notice.tests().forEach(test -> rows.put(test, Result.NOTICE)));
         suite.limits().stream()
-                .filter(check -> Acceptance.explains(check.waiver()))
+                .filter(check -> Waiver.ACCEPTED.explains(check.waiver()))
                 .forEach(check -> rows.put(check.test(), Result.ACCEPTED));
         if (suite.outcome() == ExitCode.NOT_COMPARABLE && !suite.checked().required()) {
             rows.replaceAll((test, result) -> Result.NOT_COMPARABLE);

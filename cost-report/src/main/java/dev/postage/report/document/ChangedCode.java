@@ -22,7 +22,7 @@ public record ChangedCode(
         Optional<String> file,
         Optional<Integer> line) {
 
-    static ChangedCode of(CodeChange change) {
+    public static ChangedCode of(CodeChange change) {
         boolean library = change.kind() == CodeChange.Kind.LIBRARY;
         boolean method = !library && change.kind() != CodeChange.Kind.DECLARATION;
         return new ChangedCode(

@@ -7,6 +7,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.Unchecked;
+import dev.postage.report.verdict.accept.Acceptance;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,14 +4,15 @@ import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
 import dev.postage.report.document.ReportDocument.Surplus;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.account.ExitPolicy;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Combines reports that were measured separately, such as those of several modules, JDKs or machines. */
 final class DocumentMerger {
@@ -91,18 +92,12 @@ final class DocumentMerger {
 
     /** The exit code that one measurement of everything would have had. */
     ExitCode exitCode() {
-        Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
-        for (ReportDocument report : reports.values()) {
-            if (!report.failed().isEmpty()) {
-                return ExitCode.FAILED;
-            }
-            report.measured().forEach(measured -> codes.add(measured.verdict().exitCode()));
-            report.suites().forEach(suite -> codes.add(suite.outcome()));
-            // no verdict shows that a report was made with --ratchet, or that it checked nothing
-            if (report.outcome() == ExitCode.IMPROVED || report.outcome() == ExitCode.NOT_COMPARABLE) {
-                codes.add(report.outcome());
-            }
-        }
-        return ExitCode.mostSevere(codes);
+        Collection<ReportDocument> all = reports.values();
+        Stream<ExitCode> parts = all.stream()
+                .flatMap(report -> Stream.concat(
+                        report.measured().stream().map(it -> it.verdict().exitCode()),
+                        report.suites().stream().map(TestSuite::outcome)));
+        boolean failed = all.stream().anyMatch(report -> !report.failed().isEmpty());
+        return ExitPolicy.merged(all.stream().map(ReportDocument::outcome), parts, failed);
     }
 }

@@ -14,6 +14,7 @@ import dev.postage.report.verdict.OtherBuild;
 import dev.postage.report.verdict.ReplacedLimit;
 import dev.postage.report.verdict.TypeGrowth;
 import dev.postage.report.verdict.Verdict;
+import dev.postage.report.verdict.account.ExitPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -128,12 +129,13 @@ public record Judgement(
 
     /** What remains of a breach with these checks. */
     Judgement afterWaivers(List<LimitCheck> checks) {
-        Word word = checks.stream().anyMatch(LimitCheck::undecided) ? Word.NOT_EXACT : Word.PASS;
-        if (checks.stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)) {
-            word = Word.BREACH;
-        } else if (!obstacles.isEmpty()) {
-            word = Word.NOT_COMPARABLE;
-        }
+        boolean broken = checks.stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
+        boolean incomplete = !obstacles.isEmpty() || checks.stream().anyMatch(LimitCheck::undecided);
+        Word word = switch (ExitPolicy.afterWaivers(verdict.exitCode(), broken, incomplete)) {
+            case WITHIN_LIMITS -> Word.PASS;
+            case NOT_COMPARABLE -> obstacles.isEmpty() ? Word.NOT_EXACT : Word.NOT_COMPARABLE;
+            default -> verdict;
+        };
         return new Judgement(
                 word, baseline, checks, replacedLimits, grownMethods, grownTypes, obstacles, grownOwnMethods);
     }

@@ -9,6 +9,7 @@ import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Movement;
 import dev.postage.report.verdict.ScenarioOnPlatform;
 import dev.postage.report.verdict.Verdict;
+import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.account.ScenarioBooks;
 import dev.postage.report.verdict.platform.PlatformEffect;
 import java.util.List;

@@ -13,6 +13,7 @@ import dev.postage.report.verdict.Report;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -158,17 +159,14 @@ public record ReportDocument(
 
     /** A copy in which the baseline of each scenario has this name. */
     public ReportDocument against(String baseline) {
-        return new ReportDocument(
-                schema,
-                exitCode,
-                fingerprint,
-                scenarios.stream()
-                        .map(entry -> entry instanceof Measured measured ? measured.against(baseline) : entry)
-                        .toList(),
-                surcharges,
-                upgrade,
-                suites,
-                timings);
+        return map(measured -> measured.against(baseline));
+    }
+
+    ReportDocument map(UnaryOperator<Measured> change) {
+        List<Entry> entries = scenarios.stream()
+                .map(entry -> entry instanceof Measured measured ? change.apply(measured) : entry)
+                .toList();
+        return new ReportDocument(schema, exitCode, fingerprint, entries, surcharges, upgrade, suites, timings);
     }
 
     /** A copy that describes this upgrade. */

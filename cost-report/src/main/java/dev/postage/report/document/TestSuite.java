@@ -16,6 +16,7 @@ import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.account.ExitPolicy;
 import dev.postage.report.verdict.platform.PlatformEffect;
 import java.util.List;
 import java.util.Map;
@@ -178,18 +179,9 @@ public record TestSuite(
             return new TestName(name, descriptor);
         }
 
-        Check waived(String reason) {
+        Check withResultOf(LimitCheck it) {
             return new Check(
-                    name,
-                    descriptor,
-                    measure,
-                    LimitCheck.Outcome.HELD,
-                    actual,
-                    baseline,
-                    allowed,
-                    limit,
-                    Optional.of(reason),
-                    lastSaved);
+                    name, descriptor, measure, it.outcome(), actual, baseline, allowed, limit, it.waiver(), lastSaved);
         }
     }
 
@@ -267,8 +259,9 @@ public record TestSuite(
                 .map(blame)
                 .toList();
         boolean fails = !broken.isEmpty() || other.outside().stream().anyMatch(LargeGrowth::fails);
-        ExitCode otherwise = other.incomplete().orElse(false) ? ExitCode.NOT_COMPARABLE : ExitCode.WITHIN_LIMITS;
-        return with(label, fails ? exitCode : otherwise.code(), Optional.of(other), checks, open);
+        ExitCode code =
+                ExitPolicy.afterWaivers(outcome(), fails, other.incomplete().orElse(false));
+        return with(label, code.code(), Optional.of(other), checks, open);
     }
 
     TestSuite with(Optional<String> otherLabel, int otherExitCode, Optional<Checked> otherAccount) {

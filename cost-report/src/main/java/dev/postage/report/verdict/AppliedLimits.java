@@ -10,13 +10,15 @@ import java.util.List;
  * @param applied in the order in which they were set, default limits last
  * @param replaced the configured limits that were overridden
  */
-record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
+public record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
 
     /**
+     * Chooses the limits that apply to a scenario or test.
+     *
      * @param names all names by which a pattern may match the scenario or test
      * @param defaults those of the baseline; empty if none are to apply
      */
-    static AppliedLimits choose(
+    public static AppliedLimits choose(
             List<String> names, List<Limit> configured, List<ScopedLimit> commandLine, List<Limit> defaults) {
         List<Limit> given = commandLine.stream()
                 .filter(scoped -> !scoped.fitsNone(names))

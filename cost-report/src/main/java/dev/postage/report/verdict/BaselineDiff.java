@@ -8,6 +8,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RetainedMemory;
+import dev.postage.report.verdict.diff.RenameDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

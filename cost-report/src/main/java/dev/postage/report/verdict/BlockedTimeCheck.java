@@ -10,6 +10,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Items;
+import dev.postage.report.verdict.noise.SocketLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

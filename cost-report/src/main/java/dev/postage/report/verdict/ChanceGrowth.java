@@ -39,8 +39,7 @@ final class ChanceGrowth {
                 && width > before.figures().amount(measure).difference() / ERRATIC_DIVISOR
                 && cost.lowest(measure).difference() <= before.highest(measure).difference() + ERRATIC_SPREADS * width;
         return erratic && check.isDefault() && (check.outcome() == LimitCheck.Outcome.BROKEN || check.undecided())
-                ? check.waived("The default limit on " + limited.displayName()
-                        + " is waived, because the benchmark's counts varied by over 5 % in the baseline.")
+                ? Waiver.ERRATIC.applyTo(check, limited.displayName())
                 : check;
     }
 
@@ -70,15 +69,12 @@ final class ChanceGrowth {
             return judged;
         }
         List<LimitCheck> checks = judged.checks().stream()
-                .map(check -> open.contains(check) ? check.waived(reason(check)) : check)
+                .map(check -> open.contains(check)
+                        ? Waiver.CHANCE.applyTo(check, check.limit().measure().displayName())
+                        : check)
                 .toList();
         return new Judged(
                 judged.cost(), judged.baseline(), judged.build(), checks, judged.replaced(), new Verdict.Pass());
-    }
-
-    private static String reason(LimitCheck check) {
-        return "The default limit on " + check.limit().measure().displayName()
-                + " is waived, because it is exceeded by less than the count varies.";
     }
 
     private static List<Limit> limits(Judged judged) {

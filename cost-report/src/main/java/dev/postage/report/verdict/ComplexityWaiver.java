@@ -48,7 +48,7 @@ final class ComplexityWaiver {
                 .filter(now -> before.isPresent() && grewLittle(before.get(), now, PER_ITEM.get(metric.type())))
                 .flatMap(now ->
                         gains.stream().filter(gain -> outweighs(gain, now)).findFirst())
-                .map(gain -> check.waived(reason(gain)))
+                .map(gain -> Waiver.BETTER_COMPLEXITY.applyTo(check, describe(gain)))
                 .orElse(check);
     }
 
@@ -73,7 +73,7 @@ final class ComplexityWaiver {
         };
     }
 
-    private static String reason(ClassChange gain) {
+    private static String describe(ClassChange gain) {
         String before = gain.steeper()
                 .complexity()
                 .map(Complexity::key)
@@ -82,8 +82,7 @@ final class ComplexityWaiver {
                 .complexity()
                 .map(Complexity::key)
                 .orElse("at most " + gain.flatter().atMost().key());
-        return ("A little more cost at these sizes is accepted, because "
-                        + gain.metric().type().plural() + " went from " + before + " to " + now + ".")
+        return (gain.metric().type().plural() + " went from " + before + " to " + now)
                 .replace(Complexity.N_LOG_N.key(), "n log n");
     }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.baseline.EntryRules;
 import dev.postage.report.baseline.PooledLocks;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
@@ -10,6 +11,8 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
+import dev.postage.report.verdict.noise.LockLimits;
+import dev.postage.report.verdict.noise.SocketLimits;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +23,6 @@ import java.util.Set;
  * chance: such a limit is broken if even the lowest value is beyond both the limit and the spread, and holds otherwise.
  */
 final class DefaultLimits {
-    private static final String WAIVER =
-            "The default limit on instructions is waived, because the estimated time fell by "
-                    + Recorded.CLEAR_TIME_PERCENT + " % or more.";
 
     private DefaultLimits() {}
 
@@ -46,21 +46,17 @@ final class DefaultLimits {
         return limit.origin() instanceof Origin.BuiltIn && (type.isBuiltIn() || type == MetricType.BYTES);
     }
 
-    /**
-     * Waives the default limit on instructions if the estimate of time clearly fell. Entries without a default limit on time were
-     * saved under other rules, and keep them.
-     */
+    /** Waives the default limit on instructions if the estimate of time clearly fell. */
     static LimitCheck waivedIfFaster(LimitCheck check, Recorded before, Cost cost) {
         MetricId time = MetricId.time();
         boolean waived = check.outcome() != LimitCheck.Outcome.HELD
                 && check.limit().origin() instanceof Origin.BuiltIn
                 && check.limit().measure().id() == Metric.INSTRUCTIONS
                 && check.actual().compareTo(before.figures().steady(Metric.INSTRUCTIONS)) > 0
-                && before.defaultLimits().stream()
-                        .anyMatch(limit -> limit.metric().equals(time))
+                && EntryRules.of(before).weighsTime()
                 && cost.figures().metricsSharedWith(before.figures()).contains(time)
                 && before.movedTo(Recorded.of(cost), Measure.steady(time)) < 0;
-        return waived ? check.waived(WAIVER) : check;
+        return waived ? Waiver.FASTER.applyTo(check, String.valueOf(Recorded.CLEAR_TIME_PERCENT)) : check;
     }
 
     static Allowance allowance(Limit limit, Recorded before, Recorded now) {

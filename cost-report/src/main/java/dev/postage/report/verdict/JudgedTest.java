@@ -14,6 +14,7 @@ import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +45,7 @@ public record JudgedTest(
     }
 
     /** Looks the test up in the baseline, without checking anything yet. */
-    static JudgedTest unchecked(TestCost cost, Optional<SavedSuite> comparable) {
+    public static JudgedTest unchecked(TestCost cost, Optional<SavedSuite> comparable) {
         return new JudgedTest(
                 cost,
                 comparable.flatMap(saved -> saved.find(cost, Phase.COLD)),
@@ -85,7 +86,7 @@ public record JudgedTest(
                 : laterBefore;
     }
 
-    Optional<Recorded> before(Phase phase) {
+    public Optional<Recorded> before(Phase phase) {
         return entry(phase).map(SavedSuite.Entry::costs);
     }
 
@@ -96,7 +97,7 @@ public record JudgedTest(
     }
 
     /** A fixed limit applies to each run on the test's own thread, and a limit on growth to their mean. */
-    JudgedTest checked(List<Limit> limits) {
+    public JudgedTest checked(List<Limit> limits) {
         return with(limits.stream().map(this::check).toList());
     }
 
@@ -168,19 +169,15 @@ public record JudgedTest(
     }
 
     /** The same test with its broken default limits waived. The user's own limits stay broken. */
-    public JudgedTest waived(String reason) {
-        return with(checks.stream()
-                .map(check -> check.breaksDefault() ? check.waived(reason) : check)
-                .toList());
+    public JudgedTest waived(Waiver waiver, String... detail) {
+        return waivedIf(check -> true, waiver, detail);
     }
 
-    /** Why the gate lets it exceed default limits; empty if it exceeds none, or fails them all. */
-    public List<Waiver> waivers() {
-        List<String> reasons =
-                checks.stream().flatMap(check -> check.waiver().stream()).toList();
-        return Stream.of(Waiver.values())
-                .filter(waiver -> reasons.contains(waiver.reason()))
-                .toList();
+    /** Waives only the broken default limits that meet a condition. */
+    public JudgedTest waivedIf(Predicate<LimitCheck> condition, Waiver waiver, String... detail) {
+        return with(checks.stream()
+                .map(check -> check.breaksDefault() && condition.test(check) ? waiver.applyTo(check, detail) : check)
+                .toList());
     }
 
     /** The same test, marked as edited. */

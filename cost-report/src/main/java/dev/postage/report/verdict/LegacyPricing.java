@@ -1,6 +1,7 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.Baseline;
+import dev.postage.report.baseline.EntryRules;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
@@ -11,7 +12,6 @@ import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.runs.time.Work;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Keeps the verdicts of baselines that predate a kind of work, by checking limits on time at the prices of their day.
@@ -21,18 +21,17 @@ import java.util.Set;
  * @param assumed the same for the baseline's own work, as far as the cost suggests
  */
 record LegacyPricing(Counts missing, Counts assumed) {
-    /** The digests of the released price tables that have only one kind of thread. */
-    private static final Set<String> WITHOUT_VIRTUAL_THREADS = Set.of("d9e9d57a", "4d02e03b");
 
     static LegacyPricing of(Optional<Recorded> before, Cost cost) {
-        return before.filter(entry -> has(entry, MetricType.TIME))
+        return before.filter(entry -> entry.figures().metrics().stream().anyMatch(it -> it.type() == MetricType.TIME))
                 .map(entry -> between(entry, cost.figures()))
                 .orElse(new LegacyPricing(Counts.ZERO, Counts.ZERO));
     }
 
     private static LegacyPricing between(Recorded entry, Figures now) {
-        long bytes = has(entry, MetricType.BYTES_DIRECT) ? 0 : quantity(now, Work.DIRECT_BUFFER_BYTE);
-        long virtual = WITHOUT_VIRTUAL_THREADS.contains(entry.prices()) ? quantity(now, Work.VIRTUAL_THREAD_START) : 0;
+        EntryRules rules = EntryRules.of(entry);
+        long bytes = rules.pricesDirectBuffers() ? 0 : quantity(now, Work.DIRECT_BUFFER_BYTE);
+        long virtual = rules.pricesVirtualThreads() ? 0 : quantity(now, Work.VIRTUAL_THREAD_START);
         long replaced = Math.max(0, quantity(entry.figures(), Work.THREAD_START) - quantity(now, Work.THREAD_START));
         return new LegacyPricing(correction(bytes, virtual), correction(bytes, virtual > 0 ? replaced : 0));
     }
@@ -46,10 +45,6 @@ record LegacyPricing(Counts missing, Counts assumed) {
 
     private static long quantity(Figures figures, Work work) {
         return TimeEstimate.quantities(figures.steady()).getOrDefault(work, 0L);
-    }
-
-    private static boolean has(Recorded entry, MetricType type) {
-        return entry.figures().metrics().stream().anyMatch(metric -> metric.type() == type);
     }
 
     /** The cost to check limits against. */

@@ -76,9 +76,4 @@ public record LimitCheck(
     boolean breaksDefault() {
         return outcome == Outcome.BROKEN && isDefault();
     }
-
-    /** A copy that passes for this reason, whatever its value. */
-    LimitCheck waived(String reason) {
-        return new LimitCheck(limit, actual, before, allowed, Outcome.HELD, Optional.of(reason), classes);
-    }
 }

@@ -11,6 +11,7 @@ import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.verdict.diff.ChangeByOwner;
 import dev.postage.report.verdict.platform.PlatformEffect;
 import dev.postage.report.verdict.platform.PlatformRule;
 import java.util.List;

@@ -25,7 +25,7 @@ public record SuiteAccount(
         List<String> absent,
         List<CodeChange> changed,
         List<LargeGrowth> outside) {
-    static final SuiteAccount NONE = new SuiteAccount(Map.of(), Set.of(), List.of(), List.of(), List.of());
+    public static final SuiteAccount NONE = new SuiteAccount(Map.of(), Set.of(), List.of(), List.of(), List.of());
 
     /** The same account, in which these rows are failing too. */
     public SuiteAccount withFailing(List<MethodKey> rows) {

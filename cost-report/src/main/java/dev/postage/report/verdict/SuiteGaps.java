@@ -19,9 +19,9 @@ import java.util.Set;
  * @param failing those with fewer successful requests than in the baseline, and more failed ones
  */
 public record SuiteGaps(Map<CodeChange, String> uncounted, List<String> vanished, List<String> failing) {
-    static final SuiteGaps NONE = new SuiteGaps(Map.of(), List.of(), List.of());
+    public static final SuiteGaps NONE = new SuiteGaps(Map.of(), List.of(), List.of());
 
-    static SuiteGaps of(SuiteCost suite, List<JudgedTest> rows, SavedSuite baseline) {
+    public static SuiteGaps of(SuiteCost suite, List<JudgedTest> rows, SavedSuite baseline) {
         List<String> failing = rows.stream()
                 .filter(row -> row.cost().row().failed() && row.cost().allRuns().runs() > row.runsBefore())
                 .map(row -> row.cost().method().name())

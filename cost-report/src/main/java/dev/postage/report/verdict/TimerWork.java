@@ -12,7 +12,6 @@ import dev.postage.report.runs.ServiceRuns;
 
 /** Keeps a service's background from failing on a slower machine, where the load takes longer and timers do more for each message. */
 final class TimerWork {
-    private static final String WAIVER = "The default limit is waived, because timers can explain the growth.";
 
     private TimerWork() {}
 
@@ -31,7 +30,9 @@ final class TimerWork {
         double excused = Math.min(Math.max(1, slowdown), NoiseThresholds.SLOWER_MACHINE_FACTOR);
         Amount rest =
                 new Amount(Math.round((double) work / excused), cost.figures().messages());
-        return check.allowed().filter(allowed -> allowed.permits(rest)).isPresent() ? check.waived(WAIVER) : check;
+        return check.allowed().filter(allowed -> allowed.permits(rest)).isPresent()
+                ? Waiver.TIMERS.applyTo(check)
+                : check;
     }
 
     private static long timeouts(Counts counts) {

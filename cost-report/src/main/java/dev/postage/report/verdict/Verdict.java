@@ -202,7 +202,7 @@ public sealed interface Verdict {
         record UnmeasuredMetric(String metric, boolean inBaseline, Optional<String> reason) implements Obstacle {
 
             /** A metric that this measurement lacks, given the reasons by label. */
-            static UnmeasuredMetric of(MetricId metric, Map<String, String> reasons) {
+            public static UnmeasuredMetric of(MetricId metric, Map<String, String> reasons) {
                 return new UnmeasuredMetric(
                         metric.label(),
                         false,

@@ -1,6 +1,13 @@
 package dev.postage.report.verdict;
 
-/** Why a test's growth does not break its default limits. */
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Why a limit holds although the cost exceeds it. A {@link LimitCheck} and its JSON store only the reason, which
+ * {@link #explains} decodes, so the reasons are part of the stored format and must not be reworded.
+ */
 public enum Waiver {
     SMALL("only a strict gate fails on such growth"),
     PASSED_RERUN("it kept its limit when it ran again"),
@@ -15,16 +22,31 @@ public enum Waiver {
     REPAIRED("it failed when the baseline was saved"),
     OUTLIER("it is the only one that grew among many tests that ran no changed code"),
     UNEXPLAINED("the changed code that it ran allocates nothing and calls nothing"),
-    UNCONFIRMED("it ran changed code, but its growth is within the noise of this run");
+    UNCONFIRMED("it ran changed code, but its growth is within the noise of this run"),
+    UNFINISHED("it did not finish at {}"),
+    ACCEPTED("it was accepted in commit {}"),
+    FASTER("The default limit on instructions is waived, because the estimated time fell by {} % or more."),
+    ERRATIC("The default limit on {} is waived, because the benchmark's counts varied by over 5 % in the baseline."),
+    CHANCE("The default limit on {} is waived, because it is exceeded by less than the count varies."),
+    TIMERS("The default limit is waived, because timers can explain the growth."),
+    BETTER_COMPLEXITY("A little more cost at these sizes is accepted, because {}.");
 
     private final String reason;
+    private final Pattern stored;
 
     Waiver(String reason) {
         this.reason = reason;
+        this.stored = Pattern.compile(Pattern.quote(reason).replace("{}", "\\E.*\\Q"));
     }
 
-    /** As a clause. */
-    public String reason() {
-        return reason;
+    /** Returns a copy of the check that holds. The detail fills the placeholder in the reason, if it has one. */
+    public LimitCheck applyTo(LimitCheck it, String... detail) {
+        Optional<String> text = Optional.of(reason.replace("{}", String.join("", detail)));
+        return new LimitCheck(it.limit(), it.actual(), it.before(), it.allowed(), Outcome.HELD, text, it.classes());
+    }
+
+    /** Whether the reason that a check stores stands for this waiver. */
+    public boolean explains(Optional<String> text) {
+        return text.filter(stored.asMatchPredicate()).isPresent();
     }
 }

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 
 /** Replaces the strict default limits of a row with {@linkplain SuiteLimits#failing those that fail any gate}. */
 public final class WideLimits {
-    /** Only a row with many runs has strict limits on these. One more write in each is no accident, so they stay. */
+    /** These metrics keep their strict limits, because one more write in each of many runs is no accident. */
     private static final Set<MetricType> WRITES = Set.of(MetricType.SOCKET_WRITES, MetricType.FILE_WRITES);
 
-    /** Processed bytes must add this share of a row's instructions. It is where notices on instructions begin. */
+    /** Processed bytes must add this share of a row's instructions. Notices on instructions begin there too. */
     private static final int PROCESSED_PERCENT = 5;
 
     private WideLimits() {}
@@ -29,8 +29,8 @@ public final class WideLimits {
     /**
      * Checks a row against the wide limits. The user's limits stay, and override them.
      *
-     * @param strict checked against its strict limits
-     * @param metrics those that were measured
+     * @param strict the row, checked against its strict limits
+     * @param metrics the metrics that were measured
      */
     public static JudgedTest check(JudgedTest strict, List<MetricId> metrics) {
         if (strict.entry(Phase.STEADY).isEmpty()) {
@@ -47,8 +47,8 @@ public final class WideLimits {
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0
                                 || check.limit().measure().id() instanceof Metric))
-                .map(check -> buysSpeed(strict, check) ? check.waived(Waiver.BUYS_SPEED.reason()) : check)
-                .map(check -> isOutweighed(strict, check) ? check.waived(Waiver.OUTWEIGHED.reason()) : check)
+                .map(check -> buysSpeed(strict, check) ? Waiver.BUYS_SPEED.applyTo(check) : check)
+                .map(check -> isOutweighed(strict, check) ? Waiver.OUTWEIGHED.applyTo(check) : check)
                 .forEach(checks::add);
         return strict.with(List.copyOf(checks));
     }

@@ -9,7 +9,7 @@ import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
-import dev.postage.report.document.Acceptor;
+import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.sample.Golden;
@@ -172,7 +172,7 @@ final class ReadCausesTest extends ReadCommandFixture {
                 .map(cause -> AcceptLine.parse("abc1234", "Postage-Accept: " + cause + " +9000%")
                         .orElseThrow())
                 .toList();
-        return new Acceptor(ReportDocument.read(text("x.json")), lines)
+        return new AcceptedReport(ReportDocument.read(text("x.json")), lines)
                 .accepted()
                 .exitCode();
     }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.CountsWriter;
-import dev.postage.report.document.Acceptor;
+import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.sample.StoredRelease;
 import dev.postage.report.verdict.accept.AcceptLine;
@@ -78,7 +78,8 @@ final class StoredResultsTest extends ReadCommandFixture {
         AcceptLine line =
                 AcceptLine.parse("213a74d", text("accept.txt").strip()).orElseThrow();
 
-        ReportDocument accepted = new Acceptor(ReportDocument.read(text("compare.json")), List.of(line)).accepted();
+        ReportDocument accepted =
+                new AcceptedReport(ReportDocument.read(text("compare.json")), List.of(line)).accepted();
 
         assertThat(accepted.exitCode()).isZero();
         assertThat(accepted.suites().get(0).limits())

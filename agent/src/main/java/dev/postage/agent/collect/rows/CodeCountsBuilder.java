@@ -37,7 +37,7 @@ public final class CodeCountsBuilder {
     /** Names the details of a first run and of the later ones. */
     CodeCounts.Point point(InvocationDetails first, InvocationDetails later) {
         InvocationDetails all = first.plus(later, 1);
-        long[] rows = all.code.rows;
+        long[] rows = all.code.toArray();
         List<CodeCounts.Use> uses = new ArrayList<>();
         for (int row = 0; row < rows.length; row += CodeUse.ROW) {
             uses.add(new CodeCounts.Use(index(rows[row]), rows[row + 1], rows[row + 2], rows[row + 3]));

@@ -12,10 +12,15 @@ public final class CodeUse {
     /** A row is a key, instructions, objects and bytes. */
     public static final int ROW = 4;
 
-    public final long[] rows;
+    private final long[] rows;
 
     private CodeUse(long[] rows) {
         this.rows = rows;
+    }
+
+    /** Returns a copy of the rows. */
+    public long[] toArray() {
+        return rows.clone();
     }
 
     /** @param method its index among the counted methods of the class */

@@ -14,9 +14,6 @@ public final class Hooks {
      */
     public static final int ROWS_VERSION = 2;
 
-    /** The first version in which the relocated copy of a library counts as that library. */
-    private static final int COPIES_SINCE = 2;
-
     private final List<String> frameworks = new ArrayList<>();
 
     /** An array, because it is read for every class and request, and the JDK's lists are instrumented. */
@@ -33,11 +30,12 @@ public final class Hooks {
         this.withListeners = withListeners;
         this.version = version;
         List<Hook> all = new ArrayList<>();
-        for (Framework framework : frameworks(withListeners, version)) {
+        RowsVersion rules = new RowsVersion(version);
+        for (Framework framework : frameworks(withListeners, rules)) {
             for (Hook hook : framework.since() <= version ? framework.hooks() : List.<Hook>of()) {
                 all.add(hook);
                 frameworks.add(framework.name());
-                if (version >= COPIES_SINCE) {
+                if (rules.matchesOtherNames()) {
                     hook.includeCopies();
                 }
                 hook.register(framework.name(), check);
@@ -46,7 +44,7 @@ public final class Hooks {
         hooks = all.toArray(new Hook[0]);
     }
 
-    private static List<Framework> frameworks(boolean withListeners, int version) {
+    private static List<Framework> frameworks(boolean withListeners, RowsVersion version) {
         return List.of(
                 new AnnotatedMethods(withListeners),
                 new CamelRoutes(),

@@ -9,9 +9,9 @@ final class Jetty implements Framework {
     private static final String CORE = "org/eclipse/jetty/server/internal/HttpChannelState";
     private static final String CHANNEL = "org/eclipse/jetty/server/HttpChannel";
 
-    private final int rowsVersion;
+    private final RowsVersion rowsVersion;
 
-    Jetty(int rowsVersion) {
+    Jetty(RowsVersion rowsVersion) {
         this.rowsVersion = rowsVersion;
     }
 
@@ -28,7 +28,7 @@ final class Jetty implements Framework {
         Hook nestedDispatches = new Dispatches("*/nested/HttpChannel");
         Hook handles = new Handles();
         Hook completes = new Completes();
-        Hook matches = new Matches(rowsVersion >= 2);
+        Hook matches = new Matches(rowsVersion.matchesOtherNames());
         return List.of(
                 coreHandles,
                 coreCompletes,

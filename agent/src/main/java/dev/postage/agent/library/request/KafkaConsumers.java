@@ -11,10 +11,9 @@ final class KafkaConsumers implements Framework {
     /** The request of the first record. It owns the requests of all records, which marks them without keeping them alive. */
     private volatile Request first;
 
-    private final int version;
+    private final RowsVersion version;
 
-    /** @param version that of the rows */
-    KafkaConsumers(int version) {
+    KafkaConsumers(RowsVersion version) {
         this.version = version;
     }
 
@@ -63,7 +62,7 @@ final class KafkaConsumers implements Framework {
 
         @Override
         public boolean appliesTo(String className, String superName) {
-            boolean inRoute = version > 1 && className.contains("org/apache/camel/");
+            boolean inRoute = version.defersToFrameworks() && className.contains("org/apache/camel/");
             return !Hooks.isJdk(className) && !MessageRelays.contains(className) && !inRoute;
         }
 
@@ -87,7 +86,7 @@ final class KafkaConsumers implements Framework {
                     || continuesRecord(call)
                     || (current.isFinished() && call.ownerOf(Thread.currentThread()) == current);
             boolean intercepts = call.method().endsWith(".onConsume")
-                    || (version > 1 && call.method().endsWith(".intercept"));
+                    || (version.defersToFrameworks() && call.method().endsWith(".intercept"));
             return free && !intercepts && call.announced() == null;
         }
 

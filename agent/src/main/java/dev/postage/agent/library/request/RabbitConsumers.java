@@ -14,10 +14,9 @@ final class RabbitConsumers implements Framework {
     /** The names of rows, by channel and consumer tag. A channel holds on to a tag until its consumer is cancelled. */
     private final Map<Object, Map<Object, String>> rows = new WeakHashMap<>();
 
-    private final int version;
+    private final RowsVersion version;
 
-    /** @param version that of the rows */
-    RabbitConsumers(int version) {
+    RabbitConsumers(RowsVersion version) {
         this.version = version;
     }
 
@@ -107,7 +106,7 @@ final class RabbitConsumers implements Framework {
             Object message = call.argument(1);
             if (message instanceof List<?> batch) {
                 // later versions of the rows leave batches to SpringBatches
-                message = version == 1 ? batch.get(0) : null;
+                message = version.defersToFrameworks() ? null : batch.get(0);
             }
             if (!Members.hasField(Members.field(call.self(), "messageListener"), "handlerAdapter")
                     && Members.field(message, "messageProperties", "consumerQueue") instanceof String queue) {

@@ -1,6 +1,6 @@
 package dev.postage.report.cli.upgrade;
 
-import dev.postage.report.document.Acceptor;
+import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.PlainText;
@@ -26,7 +26,7 @@ record CommitMessages(List<AcceptLine> lines, List<String> warnings) {
 
     /** The comparison after these lines, with a note on each one that has no effect. */
     ReportDocument applyTo(ReportDocument comparison) {
-        Acceptor acceptor = new Acceptor(comparison, lines);
+        AcceptedReport acceptor = new AcceptedReport(comparison, lines);
         List<String> notes = new ArrayList<>(warnings);
         acceptor.unused()
                 .forEach(line -> notes.add("The " + AcceptLine.KEY + " line for " + quoted(line.cause()) + " in commit "

@@ -14,6 +14,7 @@ import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScopedLimit;
+import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.account.SuiteBooks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -176,7 +177,7 @@ record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<
     private JudgedSuite waiveUnfinished(String module, JudgedSuite judged) {
         UnaryOperator<JudgedTest> waive = row -> before.unfinished().stream()
                         .anyMatch(test -> test.isRunOf(module, row.cost().method()))
-                ? row.waived("it did not finish at " + base)
+                ? row.waived(Waiver.UNFINISHED, base)
                 : row;
         List<GrowthCause> causes = judged.causes().stream()
                 .map(cause -> new GrowthCause(

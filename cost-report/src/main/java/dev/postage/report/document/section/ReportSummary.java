@@ -1,6 +1,5 @@
 package dev.postage.report.document.section;
 
-import dev.postage.report.document.Acceptance;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.ReportDocument;
@@ -12,6 +11,7 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.UncheckedLimits;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.verdict.accept.Acceptance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,12 +3,12 @@ package dev.postage.report.document.text;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.document.Acceptance;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TimeDetails;
 import dev.postage.report.runs.time.Work;
+import dev.postage.report.verdict.Waiver;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -110,10 +110,10 @@ public final class TimeNotes {
 
     private static Optional<String> waiver(Measured measured) {
         return measured.judgement().limits().stream()
-                .filter(check -> check.waiver().isPresent() && !Acceptance.explains(check.waiver()))
+                .filter(check -> check.waiver().isPresent() && !Waiver.ACCEPTED.explains(check.waiver()))
                 .findFirst()
                 .flatMap(check -> MetricFormatter.before(measured, TIME)
-                        .filter(before -> check.waiver().orElseThrow().contains("estimated time fell"))
+                        .filter(before -> Waiver.FASTER.explains(check.waiver()))
                         .map(before -> "Instructions grew by "
                                 + FormattedLimitCheck.of(check).change().replace("+", "")
                                 + ", but their default limit is waived because the estimated time clearly fell, from about "

@@ -17,13 +17,13 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitException;
-import dev.postage.report.verdict.Rerun;
 import dev.postage.report.verdict.ScopedLimit;
-import dev.postage.report.verdict.SuiteJudge;
 import dev.postage.report.verdict.account.OutsideGrowth;
 import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.GateRule;
 import dev.postage.report.verdict.cause.RenewalPlanner;
+import dev.postage.report.verdict.suite.Rerun;
+import dev.postage.report.verdict.suite.SuiteJudge;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -166,7 +166,8 @@ public record SuiteGate(
 
     private Renewal renewal(SuiteCost suite, Optional<SavedSuite> earlier) throws IOException {
         boolean strictly = isStrict(earlier);
-        if (earlier.isEmpty() || earlier.get().released() || earlier.get().strict() != strictly) {
+        if (earlier.filter(it -> it.format().mergeable() && it.strict() == strictly)
+                .isEmpty()) {
             return Renewal.complete(strictly);
         }
         SavedSuite saved = earlier.get();

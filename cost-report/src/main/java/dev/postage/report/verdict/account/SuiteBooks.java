@@ -81,8 +81,11 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
 
     /** Whether only a waiver keeps it from failing. Growth that is too small to fail has been checked, whatever its cause. */
     private boolean isWaived(JudgedTest row) {
-        return !EnumSet.of(Waiver.SMALL, Waiver.PASSED_RERUN, Waiver.BUYS_SPEED, Waiver.OUTWEIGHED)
-                        .containsAll(row.waivers())
+        Set<Waiver> conclusive =
+                EnumSet.of(Waiver.SMALL, Waiver.PASSED_RERUN, Waiver.BUYS_SPEED, Waiver.OUTWEIGHED, Waiver.UNFINISHED);
+        return row.checks().stream()
+                        .map(LimitCheck::waiver)
+                        .anyMatch(it -> it.isPresent() && conclusive.stream().noneMatch(kind -> kind.explains(it)))
                 && (strict
                         || !WideLimits.check(row, judged.cost().metrics())
                                 .grown()
@@ -91,7 +94,7 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
 
     /** Chance and test data must not fail a build, and nor must an edit to the tests alone. An older baseline keeps its verdict. */
     private Set<Unchecked> tolerated(List<CodeChange> changed) {
-        if (baseline.filter(saved -> !saved.followsTests()).isPresent()) {
+        if (baseline.filter(saved -> !saved.format().requiresCheckedRows()).isPresent()) {
             return EnumSet.complementOf(EnumSet.of(Unchecked.NEW));
         }
         return changed.isEmpty()

@@ -2,7 +2,6 @@ package dev.postage.report.verdict.cause;
 
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.Waiver;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,10 +24,8 @@ final class CauseFinder {
             }
             OwnGrowth row = OwnGrowth.of(test);
             Finding finding = row.isRequest() ? requests.judge(row) : tests.judge(row);
-            rows.add(finding.waiver()
-                    .map(Waiver::reason)
-                    .map(test::waived)
-                    .orElse(test.grownBy(contributors.of(finding))));
+            rows.add(finding.waiver().map(test::waived).orElse(test.grownBy(contributors.of(finding))));
+
             blame.add(row, finding.suspects());
         }
         return checked.explained(

@@ -2,8 +2,10 @@ package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.Waiver;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,17 @@ record Finding(Optional<Waiver> waiver, List<CodeChange> suspects) {
 
     static Finding waived(Waiver waiver) {
         return new Finding(Optional.of(waiver), List.of());
+    }
+
+    static Optional<Finding> waiveIf(boolean condition, Waiver waiver) {
+        return condition ? Optional.of(waived(waiver)) : Optional.empty();
+    }
+
+    /** Counts the growth if the condition holds and there is a suspect outside the test code. */
+    static Optional<Finding> blameIf(boolean condition, Supplier<Collection<CodeChange>> suspects) {
+        List<CodeChange> changes =
+                condition ? suspects.get().stream().filter(it -> !it.ofTests()).toList() : List.of();
+        return changes.isEmpty() ? Optional.empty() : Optional.of(new Finding(Optional.empty(), changes));
     }
 
     /** The suspects if there are several, without those that were only edited to call another. */

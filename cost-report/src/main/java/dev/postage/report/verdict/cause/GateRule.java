@@ -6,9 +6,9 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.Rerun;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
+import dev.postage.report.verdict.suite.Rerun;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
         JudgedSuite marked = checked.map(
                 row -> row.comparesOwnCost() && evidence.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
         JudgedSuite small = CauseFinder.explain(marked.map(rerun::clear), evidence, GrowthSize.SMALL);
-        if (strict && baseline.released()) {
-            // such a baseline is older than the wide limits
+        if (strict && !baseline.format().hasWideLimits()) {
             return small;
         }
         JudgedSuite widened =
@@ -53,8 +52,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
         List<JudgedTest> rows = rowByRow(
                 large,
                 small,
-                (wide, narrow) ->
-                        fails(wide) ? wide : WideLimits.withSmallGrowth(wide, narrow.waived(Waiver.SMALL.reason())));
+                (wide, narrow) -> fails(wide) ? wide : WideLimits.withSmallGrowth(wide, narrow.waived(Waiver.SMALL)));
         List<GrowthCause> notices =
                 without(small.causes(), large.tests().stream().filter(GateRule::fails));
         return large.explained(rows, large.causes(), notices);

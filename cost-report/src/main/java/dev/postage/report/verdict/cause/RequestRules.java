@@ -1,12 +1,31 @@
 package dev.postage.report.verdict.cause;
 
+import static dev.postage.report.verdict.cause.Finding.blameIf;
+import static dev.postage.report.verdict.cause.Finding.waiveIf;
+
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.Waiver;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decides whether the growth of an endpoint, listener or job counts. */
 final class RequestRules {
+    /** The rules in the order in which they are tried. The manual's table is generated from them. */
+    enum Rule {
+        EDITED("Waives a row that ran edited test code."),
+        CONFIRMED_CHANGE("Counts growth beyond the noise of the requests if the row ran a change."),
+        CHANGED_DECLARATION("Counts growth beyond that noise if the row uses a changed declaration."),
+        INDIRECT_CHANGE("Counts striking growth after an indirect change, such as one to set-up code.");
+
+        final String description;
+
+        Rule(String description) {
+            this.description = description;
+        }
+    }
+
     private final Evidence evidence;
     private final RequestNoise noise;
     private final GrowthSize size;
@@ -23,16 +42,20 @@ final class RequestRules {
         if (!evidence.hasKnownCode(row)) {
             return grewClearly(row) ? Finding.CAUSE_UNKNOWN : Finding.waived(doubt);
         }
-        return Rule.firstOf(rules(), row)
+        return Stream.of(Rule.values())
+                .flatMap(rule -> apply(rule, row).stream())
+                .findFirst()
                 .orElseGet(() -> Finding.waived(evidence.excuse(row).orElse(doubt)));
     }
 
-    private List<Rule> rules() {
-        return List.of(
-                Rule.waiveIf(evidence::isEdited, Waiver.OTHER_TEST),
-                Rule.blame(this::confirmedChanges),
-                Rule.blameIf(this::grewClearly, evidence.reach()::declarationsUsedBy),
-                Rule.blameIf(this::grewStrikingly, row -> evidence.reach().indirect()));
+    private Optional<Finding> apply(Rule rule, OwnGrowth row) {
+        return switch (rule) {
+            case EDITED -> waiveIf(evidence.isEdited(row), Waiver.OTHER_TEST);
+            case CONFIRMED_CHANGE -> blameIf(true, () -> confirmedChanges(row));
+            case CHANGED_DECLARATION ->
+                blameIf(grewClearly(row), () -> evidence.reach().declarationsUsedBy(row));
+            case INDIRECT_CHANGE -> blameIf(grewStrikingly(row), evidence.reach()::indirect);
+        };
     }
 
     private List<CodeChange> confirmedChanges(OwnGrowth row) {

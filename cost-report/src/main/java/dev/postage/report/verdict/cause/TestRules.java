@@ -3,18 +3,49 @@ package dev.postage.report.verdict.cause;
 import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.LARGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.UNLINKED_GROWTH_FACTOR;
+import static dev.postage.report.verdict.cause.Finding.blameIf;
+import static dev.postage.report.verdict.cause.Finding.waiveIf;
 
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Waiver;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Decides whether the growth of a test counts. {@code docs/results/suites.md} says what each rule decides on real commits. */
+/** Decides whether the growth of a test counts. {@code docs/results/suites.md} has the trials of the rules. */
 final class TestRules {
+    /** The rules in the order in which they are tried. The manual's table is generated from them. */
+    enum Rule {
+        REPAIRED("Waives a test that failed when the baseline was saved, and so did only part of its work."),
+        CHANGED_DATA("Waives a test whose data has changed, because a larger input is no regression."),
+        UNKNOWN_CODE("Counts growth without naming a cause if the code is unknown or an argument has changed."),
+        POLLING("Waives growth that is in proportion to longer waits for a server or in unchanged code."),
+        OUTGREW_EDIT("Counts hundredfold growth of an edited test that ran changed code."),
+        OUTGREW_EDIT_LEGACY("Below baseline version 6, also counts that growth if only a declaration changed."),
+        EDITED("Waives a test that has itself been edited."),
+        STRAY_OBJECTS("Waives a few more objects after an edit that allocates nothing and calls nothing."),
+        CONFIRMED_CHANGE("Counts growth if the test ran a change whose own cost or other tests confirm it."),
+        NEW_WORK("Counts large growth of a test that ran a change, unless another test has shed that work."),
+        BEYOND_NOISE("Counts growth far beyond the noise of the run if the test ran a change."),
+        LONE_OUTLIER("Waives the only test that grew among many that ran no change, unless it grew tenfold."),
+        CHANGED_DECLARATION("Counts growth far beyond the noise if the test uses a changed declaration."),
+        INDIRECT_CHANGE("Counts a doubled cost after an indirect change, such as one to set-up code."),
+        SHARED_STATE("Counts tenfold growth if the test reads state that changed code may have written.");
+
+        final String description;
+
+        Rule(String description) {
+            this.description = description;
+        }
+    }
+
     private final Evidence evidence;
     private final ChangeReach reach;
     private final GrowthSize size;
@@ -24,7 +55,7 @@ final class TestRules {
     /** The changes that reach a grown test, each with the tests that can speak for or against it. */
     private final Map<CodeChange, Suspect> suspects;
 
-    /** Those of them whose tests, taken together, have grown by more than chance. */
+    /** The suspects whose tests, taken together, have grown by more than chance. */
     private final Set<CodeChange> confirmed;
 
     /** @param rows all that are compared, whether or not they have grown */
@@ -45,32 +76,34 @@ final class TestRules {
 
     /** The first rule that applies decides. Growth that no rule attributes to a change is waived. */
     Finding judge(OwnGrowth test) {
-        return Rule.firstOf(rules(), test)
+        return Stream.of(Rule.values())
+                .flatMap(rule -> apply(rule, test).stream())
+                .findFirst()
                 .orElseGet(() -> Finding.waived(evidence.excuse(test).orElse(Waiver.UNCONFIRMED)));
     }
 
-    private List<Rule> rules() {
-        return List.of(
-                Rule.waiveIf(evidence::isRepaired, Waiver.REPAIRED),
-                Rule.waiveIf(evidence::hasOtherData, Waiver.OTHER_DATA),
-                Rule.countIf(test -> !evidence.hasKnownCode(test)),
-                Rule.waiveIf(this::onlyPolledLonger, Waiver.POLLING),
-                Rule.blameIf(this::outgrewItsEdit, evidence::changesReaching),
-                Rule.blameIf(this::outgrewItsEditInOldBaseline, reach::declarationsUsedBy),
-                Rule.waiveIf(evidence::isEdited, Waiver.OTHER_TEST),
-                Rule.waiveIf(this::allocatesMoreByChance, Waiver.UNEXPLAINED),
-                // changes that it ran
-                Rule.blameIf(this::ranConfirmedChange, evidence::changesReaching),
-                Rule.blameIf(this::gainedWorkThatNoTestLost, evidence::changesReaching),
-                Rule.blameIf(this::grewFarBeyondNoise, evidence::changesReaching),
-                // changes that it did not run: the weaker the link, the more growth it takes
-                Rule.waiveIf(this::isLoneOutlier, Waiver.OUTLIER),
-                Rule.blameIf(test -> grewReliably(test, 0), reach::declarationsUsedBy),
-                Rule.blameIf(test -> grewReliably(test, UNLINKED_GROWTH_FACTOR), test -> reach.indirect()),
-                Rule.blameIf(test -> grewReliably(test, LARGE_GROWTH_FACTOR), reach::stateReadBy));
+    private Optional<Finding> apply(Rule rule, OwnGrowth test) {
+        Supplier<Collection<CodeChange>> ran = () -> evidence.changesReaching(test);
+        return switch (rule) {
+            case REPAIRED -> waiveIf(evidence.isRepaired(test), Waiver.REPAIRED);
+            case CHANGED_DATA -> waiveIf(evidence.hasOtherData(test), Waiver.OTHER_DATA);
+            case UNKNOWN_CODE -> Optional.of(Finding.CAUSE_UNKNOWN).filter(any -> !evidence.hasKnownCode(test));
+            case POLLING -> waiveIf(onlyPolledLonger(test), Waiver.POLLING);
+            case OUTGREW_EDIT -> blameIf(outgrewItsEdit(test), ran);
+            case OUTGREW_EDIT_LEGACY ->
+                blameIf(outgrewItsEditInOldBaseline(test), () -> reach.declarationsUsedBy(test));
+            case EDITED -> waiveIf(evidence.isEdited(test), Waiver.OTHER_TEST);
+            case STRAY_OBJECTS -> waiveIf(allocatesMoreByChance(test), Waiver.UNEXPLAINED);
+            case CONFIRMED_CHANGE -> blameIf(!Collections.disjoint(confirmed, ran.get()), ran);
+            case NEW_WORK -> blameIf(gainedWorkThatNoTestLost(test), ran);
+            case BEYOND_NOISE -> blameIf(evidence.noise().isFarExceededBy(test, 0), ran);
+            case LONE_OUTLIER -> waiveIf(isLoneOutlier(test), Waiver.OUTLIER);
+            case CHANGED_DECLARATION -> blameIf(grewReliably(test, 0), () -> reach.declarationsUsedBy(test));
+            case INDIRECT_CHANGE -> blameIf(grewReliably(test, UNLINKED_GROWTH_FACTOR), reach::indirect);
+            case SHARED_STATE -> blameIf(grewReliably(test, LARGE_GROWTH_FACTOR), () -> reach.stateReadBy(test));
+        };
     }
 
-    /** Whether its growth is in proportion to its waits, and it waited for a server or in unchanged code. */
     private boolean onlyPolledLonger(OwnGrowth test) {
         return test.polledLonger() && (hasServer || waitsInUnchangedCode(test));
     }
@@ -86,16 +119,16 @@ final class TestRules {
         return evidence.isEdited(test) && evidence.noise().isFarExceededBy(test, HUGE_GROWTH_FACTOR);
     }
 
-    /** Keeps the verdict of such a baseline. With a newer one, the test is reported as not checked. */
+    /** An old baseline keeps its verdict. With a newer one, the test is reported as not checked. */
     private boolean outgrewItsEditInOldBaseline(OwnGrowth test) {
-        return !evidence.baseline().followsTests() && size.isRepeatableIn(test) && outgrewItsEdit(test);
+        return !evidence.baseline().format().followsTests() && size.isRepeatableIn(test) && outgrewItsEdit(test);
     }
 
     /** An edit that calls nothing can still return another value. That shows as large growth, or in most of its tests. */
     private boolean allocatesMoreByChance(OwnGrowth test) {
         Map<CodeChange, Counts> selfCosts = reach.of(test.test().cost());
         return size == GrowthSize.SMALL
-                && !evidence.baseline().released()
+                && evidence.baseline().format().waivesStrayObjects()
                 && test.allocatesSlightlyMore()
                 && !selfCosts.isEmpty()
                 && selfCosts.keySet().stream()
@@ -103,22 +136,13 @@ final class TestRules {
                                 && !suspects.get(change).showsIn(test, selfCosts.get(change)));
     }
 
-    private boolean ranConfirmedChange(OwnGrowth test) {
-        return !Collections.disjoint(confirmed, evidence.changesReaching(test));
-    }
-
     private boolean gainedWorkThatNoTestLost(OwnGrowth test) {
         return size == GrowthSize.LARGE && !evidence.noise().mayHaveInherited(test, evidence.callsMore(test));
     }
 
-    /** Such growth is no coincidence, however many other tests moved a little. */
-    private boolean grewFarBeyondNoise(OwnGrowth test) {
-        return evidence.noise().isFarExceededBy(test, 0);
-    }
-
     /** A large suite often has a test with an erratic cost, and most commits change some declaration or set-up code. */
     private boolean isLoneOutlier(OwnGrowth test) {
-        return evidence.baseline().followsTests()
+        return evidence.baseline().format().waivesOutliers()
                 && !reach.indirect().isEmpty()
                 && statistics.isLoneOutlier(test)
                 && !test.breaksLimitOnOperations()

@@ -1,6 +1,5 @@
 package dev.postage.report.document.section.comparison;
 
-import dev.postage.report.document.Acceptance;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Block;
@@ -12,6 +11,7 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
 import java.util.List;
 
 /** The costs that commit messages have accepted, and the lines that would accept the others. */

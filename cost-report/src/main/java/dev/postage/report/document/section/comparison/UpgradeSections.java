@@ -62,7 +62,7 @@ public final class UpgradeSections {
     public static List<String> warnings(ReportDocument report) {
         Upgrade upgrade = report.upgrade().orElse(new Upgrade(List.of(), List.of()));
         List<String> warnings = new ArrayList<>(upgrade.notes());
-        if (Sides.release(report).isEmpty() && !upgrade.jars().isEmpty()) {
+        if (Sides.newLibraryVersion(report).isEmpty() && !upgrade.jars().isEmpty()) {
             warnings.add("Jars that differ: "
                     + PlainText.abridged(
                             upgrade.jars().stream().map(JarChange::toString).toList(), ", ", MAX_JARS, "jar")

@@ -1,7 +1,6 @@
 package dev.postage.report.document.section.suite;
 
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.document.Acceptance;
 import dev.postage.report.document.Checked;
 import dev.postage.report.document.NotCompared;
 import dev.postage.report.document.TestSuite;
@@ -14,6 +13,7 @@ import dev.postage.report.document.text.UncountedMetrics;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Unchecked;
+import dev.postage.report.verdict.Waiver;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -70,7 +70,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                     .filter(check -> !failing.contains(check.name()))
                     .toList();
             if (checks.stream().anyMatch(check -> names.contains(check.name())) == unchecked
-                    && !Acceptance.explains(Optional.of(reason))) {
+                    && !Waiver.ACCEPTED.explains(Optional.of(reason))) {
                 addList(notes, "test", "Grew without failing, because " + reason + ": %s.", withLargestGrowth(checks));
             }
         });

@@ -29,11 +29,11 @@ public record Sides(String before, String now) {
     }
 
     public static String now(ReportDocument report) {
-        return release(report).orElse(UNNAMED.now);
+        return newLibraryVersion(report).orElse(UNNAMED.now);
     }
 
-    /** The new version of the library; empty unless the report compares two releases, whose baseline is named after the old one. */
-    public static Optional<String> release(ReportDocument report) {
+    /** The new version of the library; empty unless the report's only baseline is named after its old version. */
+    public static Optional<String> newLibraryVersion(ReportDocument report) {
         List<JarChange> named = report.upgrade().stream()
                 .flatMap(upgrade -> upgrade.jars().stream())
                 .filter(JarChange::named)

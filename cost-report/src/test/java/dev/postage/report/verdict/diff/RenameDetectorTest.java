@@ -1,4 +1,4 @@
-package dev.postage.report.verdict;
+package dev.postage.report.verdict.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

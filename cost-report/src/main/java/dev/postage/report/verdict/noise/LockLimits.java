@@ -1,4 +1,4 @@
-package dev.postage.report.verdict;
+package dev.postage.report.verdict.noise;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.MetricId;
@@ -8,7 +8,7 @@ import dev.postage.report.runs.Items;
 import java.util.Map;
 
 /** Decides when growth in the metrics on shared locks is no sign of more contention. */
-final class LockLimits {
+public final class LockLimits {
     private static final String TAKEN = MetricType.LOCKS.key();
     private static final String SHARED = MetricType.LOCKS_SHARED.key();
     private static final String WORK = MetricType.LOCKS_INSTRUCTIONS.key();
@@ -18,8 +18,8 @@ final class LockLimits {
 
     private LockLimits() {}
 
-    /** Whether the default limit on a metric applies; true for the metrics that are no concern of this class. */
-    static boolean apply(MetricId metric, Recorded before, Recorded now) {
+    /** Whether the default limit on a metric applies; true for the metrics that are not about locks. */
+    public static boolean apply(MetricId metric, Recorded before, Recorded now) {
         return switch (metric.type()) {
             case LOCKS_SHARED -> !wasSplit(before, now);
             case LOCKS_INSTRUCTIONS -> !grewUnderRareLocks(before, now);

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict;
+package dev.postage.report.verdict.diff;
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /** Pairs methods that were only renamed, so that their cost does not show up as both removed and added. */
-final class RenameDetector {
+public final class RenameDetector {
     /** The method name under which a baseline sums up the remaining methods of a package. */
     private static final String ALL_OTHERS = "*";
 
@@ -33,7 +33,7 @@ final class RenameDetector {
     }
 
     /** Maps the new name of each renamed method to its old name. */
-    static Map<MethodKey, MethodKey> between(Map<MethodKey, Counts> before, Map<MethodKey, Counts> now) {
+    public static Map<MethodKey, MethodKey> between(Map<MethodKey, Counts> before, Map<MethodKey, Counts> now) {
         RenameDetector renames = new RenameDetector(before, now);
         MATCH_KEYS.forEach(renames::pair);
         return renames.oldNames;

@@ -1,11 +1,12 @@
-package dev.postage.report.document;
+package dev.postage.report.verdict.accept;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import java.util.Optional;
 
 /**
- * One cause of growth between two commits, and whether a commit message accepts it. Each suite and scenario that it affects has an equal copy.
+ * One cause of growth between two commits, and whether a commit message accepts it. Each suite and scenario
+ * that it affects has an equal copy.
  *
  * @param suggested a ceiling that covers all of its growth
  * @param given the line that accepts it, or else the newest one, whose ceiling is too low
@@ -21,13 +22,6 @@ public record Acceptance(
         Amount before,
         Amount now) {
 
-    static final String WAIVER = "it was accepted in commit ";
-
     /** A ceiling from a commit message, with the commit's abbreviated hash. */
     public record Given(String commit, String ceiling) {}
-
-    /** Whether a limit with this waiver holds because of a commit message. */
-    public static boolean explains(Optional<String> waiver) {
-        return waiver.filter(reason -> reason.startsWith(WAIVER)).isPresent();
-    }
 }

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict;
+package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
@@ -10,6 +10,14 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.verdict.AppliedLimits;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.ScopedLimit;
+import dev.postage.report.verdict.SuiteAccount;
+import dev.postage.report.verdict.SuiteGaps;
+import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,16 +1,19 @@
-package dev.postage.report.verdict;
+package dev.postage.report.verdict.suite;
 
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Waiver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A second run of the same code. A regression shows in every run, so a row that keeps a default limit in either run passes it. */
+/** A second run of the same code. A regression shows in every run, so a default limit must break in both. */
 public final class Rerun {
     private final Map<MethodKey, TestCost> rows = new HashMap<>();
     private final List<MetricId> metrics;
@@ -22,7 +25,7 @@ public final class Rerun {
         metrics = suite.map(SuiteCost::metrics).orElse(List.of());
     }
 
-    /** Waives the broken default limits that the row kept in the second run, unless it ended early or ran a different number of times. */
+    /** Waives the default limits that the row kept in the second run, if it ran as often and threw no more. */
     public JudgedTest clear(JudgedTest test) {
         TestCost again = rows.get(test.cost().method());
         if (again == null
@@ -31,11 +34,7 @@ public final class Rerun {
             return test;
         }
         JudgedTest second = new JudgedTest(again, test.firstBefore(), test.laterBefore(), List.of());
-        return test.with(test.checks().stream()
-                .map(check -> check.breaksDefault() && keeps(second, check)
-                        ? check.waived(Waiver.PASSED_RERUN.reason())
-                        : check)
-                .toList());
+        return test.waivedIf(check -> keeps(second, check), Waiver.PASSED_RERUN);
     }
 
     private boolean keeps(JudgedTest second, LimitCheck check) {

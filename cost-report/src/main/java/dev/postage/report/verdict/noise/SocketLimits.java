@@ -1,4 +1,4 @@
-package dev.postage.report.verdict;
+package dev.postage.report.verdict.noise;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.BlockedTime;
@@ -9,7 +9,7 @@ import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.runs.Counts;
 
 /** Decides when the default limits on round trips, delayed writes and blocked time can tell a regression from timing. */
-final class SocketLimits {
+public final class SocketLimits {
     private static final MetricId ROUND_TRIPS =
             MetricId.parse(MetricType.SOCKET_ROUND_TRIPS.key()).orElseThrow();
 
@@ -21,10 +21,10 @@ final class SocketLimits {
 
     private SocketLimits() {}
 
-    /** Whether the default limit on a metric applies; true for the metrics that are no concern of this class. */
-    static boolean apply(MetricId metric, Recorded before, Recorded now) {
+    /** Whether the default limit on a metric applies; true for the metrics that are not about sockets. */
+    public static boolean apply(MetricId metric, Recorded before, Recorded now) {
         return switch (metric.type()) {
-            // those of a client that does not wait for each answer can be anything up to its writes
+            // A client that does not wait for each answer may show as many round trips as writes.
             case SOCKET_ROUND_TRIPS ->
                 before.spread().width(metric) == 0
                         && now.spread().width(metric) == 0
@@ -42,20 +42,20 @@ final class SocketLimits {
     }
 
     /**
-     * Whether the messages make round trips that vary by at most a tenth. Other programs are blocked whenever they have nothing
-     * to do, and so the longer, the faster they are.
+     * Whether the messages make round trips that vary by at most a tenth. Other programs block whenever they are
+     * idle, so a faster program is blocked for longer.
      */
-    static boolean awaitsAnswers(Cost cost) {
+    public static boolean awaitsAnswers(Cost cost) {
         long least = ROUND_TRIPS.of(cost.spread().lowest());
         return least >= LEAST_ROUND_TRIPS && 10 * cost.spread().width(ROUND_TRIPS) <= least;
     }
 
-    static boolean hasRoundTrips(Counts work) {
+    public static boolean hasRoundTrips(Counts work) {
         return ROUND_TRIPS.of(work) >= LEAST_ROUND_TRIPS;
     }
 
-    /** Whether less work or sleep explains half the growth in blocked time: a program that is ready sooner waits longer for the same answer. */
-    static boolean savesAsMuchElsewhere(Cost before, Cost now) {
+    /** Whether less work or sleep explains half the growth, since a program that is ready sooner waits longer. */
+    public static boolean savesAsMuchElsewhere(Cost before, Cost now) {
         Counts saved = before.figures().steady().minus(now.figures().steady());
         long savedMicros = saved.instructions() / INSTRUCTIONS_PER_MICRO + saved.extra(MetricType.WAIT_MICROS.key());
         return 2 * savedMicros

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict;
+package dev.postage.report.verdict.diff;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** How the steady cost of a scenario has changed in the JDK's classes, in its own code and in its libraries. */
-record ChangeByOwner(Part jdk, Part own, Part libraries) {
+public record ChangeByOwner(Part jdk, Part own, Part libraries) {
     private static final Owners OWNERS = Owners.standard();
 
     /**
@@ -21,7 +21,7 @@ record ChangeByOwner(Part jdk, Part own, Part libraries) {
      * @param more the increase in those whose cost rose
      * @param less the decrease in those whose cost fell, at least 0
      */
-    record Part(Counts before, Counts more, Counts less) {
+    public record Part(Counts before, Counts more, Counts less) {
         private static final Part NONE = new Part(Counts.ZERO, Counts.ZERO, Counts.ZERO);
 
         private static Part of(Counts before, Counts now) {
@@ -33,17 +33,17 @@ record ChangeByOwner(Part jdk, Part own, Part libraries) {
             return new Part(before.plus(other.before), more.plus(other.more), less.plus(other.less));
         }
 
-        Counts change() {
+        public Counts change() {
             return more.minus(less);
         }
 
         /** Whether its instructions have risen or fallen by more than this. */
-        boolean movedBeyond(long instructions) {
+        public boolean movedBeyond(long instructions) {
             return Math.abs(change().instructions()) > instructions;
         }
     }
 
-    static ChangeByOwner of(Recorded before, Cost cost, PlatformChange platform) {
+    public static ChangeByOwner of(Recorded before, Cost cost, PlatformChange platform) {
         Map<MethodKey, Counts> later = before.methodsLikeThese(cost.methods());
         Predicate<String> own = OwnCode.of(platform.now())::contains;
         Predicate<String> jdk = name ->
@@ -54,7 +54,7 @@ record ChangeByOwner(Part jdk, Part own, Part libraries) {
                 part(before.methods(), later, own.or(jdk).negate()));
     }
 
-    /** On some systems, it takes the place of the JDK's channels. A large baseline has one sum for all of Netty. */
+    /** Netty's native transport can replace the JDK's channels. A large baseline has one sum for all of Netty. */
     private static boolean isNettyTransport(String name) {
         return name.startsWith("io.netty.channel") || name.equals("io.netty.*");
     }

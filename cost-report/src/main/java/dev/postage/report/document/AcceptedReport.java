@@ -1,0 +1,136 @@
+package dev.postage.report.document;
+
+import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
+import dev.postage.report.verdict.accept.Acceptor;
+import dev.postage.report.verdict.accept.Excess;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Shows the growth in a report to an {@link Acceptor}, and writes its decisions into a copy of the report. */
+public final class AcceptedReport {
+    private final ReportDocument report;
+    private final Acceptor acceptor;
+
+    /** @param lines the newest first */
+    public AcceptedReport(ReportDocument report, List<AcceptLine> lines) {
+        this.report = report;
+        Stream<Map<Record, Excess>> growth = Stream.concat(
+                report.measured().stream().map(AcceptedReport::growthOf),
+                report.suites().stream().map(AcceptedReport::growthOf));
+        this.acceptor = new Acceptor(growth.flatMap(each -> each.values().stream()), lines);
+    }
+
+    /** The lines that name no cause of a broken limit on growth. */
+    public Stream<AcceptLine> unused() {
+        return acceptor.unused();
+    }
+
+    /** The report with its {@link Acceptance}s, and with the verdicts that remain. */
+    public ReportDocument accepted() {
+        List<TestSuite> suites = report.suites().stream().map(this::accepted).toList();
+        ReportDocument waived = report.map(this::accepted).with(report.exitCode(), suites);
+        return waived.with(new DocumentMerger(Map.of("", waived)).exitCode().code(), waived.suites());
+    }
+
+    private Measured accepted(Measured measured) {
+        Map<Record, Excess> growth = growthOf(measured);
+        List<LimitCheck> limits = measured.judgement().limits().stream()
+                .map(check -> waived(growth, check).orElse(check))
+                .toList();
+        return growth.isEmpty()
+                ? measured
+                : measured.with(
+                        measured.judgement().afterWaivers(limits),
+                        measured.metricDetails().with(acceptor.acceptances(growth.values())));
+    }
+
+    private TestSuite accepted(TestSuite suite) {
+        Map<Record, Excess> growth = growthOf(suite);
+        List<TestSuite.Check> limits = suite.limits().stream()
+                .map(check -> waived(growth, check).map(check::withResultOf).orElse(check))
+                .toList();
+        List<LargeGrowth> outside = suite.checked().outside().stream()
+                .map(each -> waived(growth, each).isPresent() ? each.asNotice() : each)
+                .toList();
+        return growth.isEmpty()
+                ? suite
+                : suite.afterWaivers(
+                        limits,
+                        suite.checked().with(outside, acceptor.acceptances(growth.values())),
+                        this::withUnacceptedFirst);
+    }
+
+    private Optional<LimitCheck> waived(Map<Record, Excess> growth, Record check) {
+        return Optional.ofNullable(growth.get(check)).flatMap(acceptor::waived);
+    }
+
+    private TestSuite.Cause withUnacceptedFirst(TestSuite.Cause cause) {
+        List<ChangedCode> all = Stream.concat(Stream.of(cause.code()), cause.alternatives().stream())
+                .toList();
+        return all.stream()
+                .filter(code -> acceptor.supersedes(nameOf(code), nameOf(cause.code())))
+                .findFirst()
+                .map(first -> new TestSuite.Cause(
+                        first,
+                        cause.tests(),
+                        all.stream().filter(code -> !code.equals(first)).toList()))
+                .orElse(cause);
+    }
+
+    private static String nameOf(ChangedCode code) {
+        return AcceptLine.nameOf(code.className(), code.method());
+    }
+
+    /** The broken limits of a suite, by the {@link TestSuite.Check} or {@link LargeGrowth} that they stand for. */
+    private static Map<Record, Excess> growthOf(TestSuite suite) {
+        Map<Record, Excess> all = new LinkedHashMap<>();
+        Map<TestSuite.TestName, List<String>> causes = causes(suite);
+        for (TestSuite.Check check : suite.limits(Outcome.BROKEN)) {
+            check.limit()
+                    .filter(Limit::needsBaseline)
+                    .map(limit ->
+                            new LimitCheck(limit, check.actual(), check.baseline(), check.allowed(), Outcome.BROKEN))
+                    .map(broken -> new Excess(check.name(), causes.getOrDefault(check.test(), List.of()), broken))
+                    .ifPresent(excess -> all.put(check, excess));
+        }
+        suite.checked().outside().stream()
+                .filter(LargeGrowth::fails)
+                .forEach(growth -> all.put(growth, Excess.of(growth)));
+        return all;
+    }
+
+    /** The broken limits of a scenario, by their {@link LimitCheck}. */
+    private static Map<Record, Excess> growthOf(Measured measured) {
+        Map<Record, Excess> all = new LinkedHashMap<>();
+        for (LimitCheck check : measured.judgement().limits(Outcome.BROKEN)) {
+            if (measured.verdict() == Judgement.Word.BREACH && check.limit().needsBaseline()) {
+                all.put(check, new Excess(measured.name(), Excess.causes(measured.culprits(), check), check));
+            }
+        }
+        return all;
+    }
+
+    private static Map<TestSuite.TestName, List<String>> causes(TestSuite suite) {
+        Map<TestSuite.TestName, List<String>> causes = new HashMap<>();
+        BiConsumer<TestSuite.TestName, ChangedCode> add = (test, code) ->
+                causes.computeIfAbsent(test, any -> new ArrayList<>()).add(nameOf(code));
+        suite.causes().forEach(cause -> cause.tests().forEach(test -> add.accept(test, cause.code())));
+        for (TestSuite.Test test : suite.tests()) {
+            TestSuite.TestName name =
+                    new TestSuite.TestName(test.name(), test.method().descriptor());
+            test.contributors().forEach(code -> add.accept(name, code));
+        }
+        return causes;
+    }
+}
