@@ -232,7 +232,7 @@
                 <arg>-XDstringConcat=inline</arg>
               </compilerArgs>
               <excludes>
-                <exclude>**/cli/extension/*</exclude>
+                <exclude>**/compare/extension/*</exclude>
               </excludes>
             </configuration>
           </execution>
@@ -248,7 +248,7 @@
                 <arg>-Xlint:-options</arg>
               </compilerArgs>
               <includes>
-                <include>**/cli/extension/*.java</include>
+                <include>**/compare/extension/*.java</include>
               </includes>
             </configuration>
           </execution>

@@ -1,11 +1,11 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.cli.bench.BenchSettings;
-import dev.postage.report.cli.bench.ThroughputRun;
+import dev.postage.report.compare.throughput.BenchSettings;
+import dev.postage.report.compare.throughput.ThroughputRun;
 import dev.postage.report.cli.bench.ThroughputWriter;
 import dev.postage.report.cli.options.ConfigOptions;
 import dev.postage.report.cli.session.Console;
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;

@@ -5,7 +5,7 @@ import dev.postage.report.cli.options.ConfigOptions;
 import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.ReportOptions;
 import dev.postage.report.cli.session.Console;
-import dev.postage.report.cli.session.ScenarioSelection;
+import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cli.session.WrittenReport;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;

@@ -8,10 +8,10 @@ import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.Invocation;
-import dev.postage.report.cli.session.Requests;
-import dev.postage.report.cli.session.UsageException;
-import dev.postage.report.cli.upgrade.CommitOptions;
-import dev.postage.report.cli.upgrade.UpgradeRun;
+import dev.postage.report.config.selection.Requests;
+import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.cli.comparison.ComparisonRun;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.verdict.ScopedLimit;
@@ -80,12 +80,12 @@ final class ComparisonOptions {
     }
 
     /** @throws IOException if one of the writer's files could not be written */
-    UpgradeRun run(LaunchingCommand command, DocumentWriter writer, MessageCount messages) throws IOException {
+    ComparisonRun run(LaunchingCommand command, DocumentWriter writer, MessageCount messages) throws IOException {
         writer.requireWritable();
         List<String> all = command.spec.root().commandLine().getParseResult().expandedArgs();
         Secrets secrets = Secrets.inCommandLine(all, command.console.directory());
         Invocation typed = new Invocation(all.stream().map(secrets::hideIn).toList());
-        return new UpgradeRun(
+        return new ComparisonRun(
                 jvmOptions.session(command.console, command.cleanup), writer, messages, timed.isSet(), typed);
     }
 

@@ -12,7 +12,7 @@ import dev.postage.report.cli.options.TreeOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.GraphSubject;
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;

@@ -4,7 +4,7 @@ import dev.postage.report.cli.options.DefaultPage;
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.FlameLinks;
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;

@@ -2,7 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.Progress;
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.live.ServiceTotals;
 import dev.postage.report.document.live.PrometheusText;
 import dev.postage.report.document.text.PlainText;

@@ -7,12 +7,12 @@ import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.FlameOutput;
-import dev.postage.report.cli.session.Requests;
-import dev.postage.report.cli.session.UsageException;
-import dev.postage.report.cli.upgrade.BaseChoice;
-import dev.postage.report.cli.upgrade.CommitOptions;
-import dev.postage.report.cli.upgrade.RangeSearch;
-import dev.postage.report.cli.upgrade.UpgradeRun;
+import dev.postage.report.config.selection.Requests;
+import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.compare.git.BaseChoice;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.cli.comparison.RangeSearch;
+import dev.postage.report.cli.comparison.ComparisonRun;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
@@ -122,7 +122,7 @@ final class UpgradeCommand extends LaunchingCommand {
     @Override
     public Integer call()
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
-        UpgradeRun run = options.run(this, options.writer(console).to(Format.CHART, chart), program.messages());
+        ComparisonRun run = options.run(this, options.writer(console).to(Format.CHART, chart), program.messages());
         requireFitting();
         PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
         if (base.isPresent()) {
@@ -169,7 +169,7 @@ final class UpgradeCommand extends LaunchingCommand {
         }
     }
 
-    private int compareReleases(UpgradeRun run, PositionalArguments typed)
+    private int compareReleases(ComparisonRun run, PositionalArguments typed)
             throws LaunchException, IOException, InterruptedException {
 
         List<String> names = typed.names();
@@ -200,7 +200,7 @@ final class UpgradeCommand extends LaunchingCommand {
                 library.setup(names.get(0)), names.subList(1, names.size()), plan, parsed, bisected, flame);
     }
 
-    private int history(UpgradeRun run, PositionalArguments typed)
+    private int history(ComparisonRun run, PositionalArguments typed)
             throws LaunchException, IOException, InterruptedException {
         List<String> names = typed.names();
         if (typed.program().isEmpty() || names.isEmpty() || names.size() > 2) {
@@ -217,7 +217,7 @@ final class UpgradeCommand extends LaunchingCommand {
                 metrics);
     }
 
-    private int compareWithCommit(UpgradeRun run, String commit, PositionalArguments arguments)
+    private int compareWithCommit(ComparisonRun run, String commit, PositionalArguments arguments)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         if (!arguments.names().isEmpty() || words.contains("{n}")) {
             throw new UsageException("--base cannot be combined with a library or a program: the project's"

@@ -2,7 +2,7 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.cli.releases.FileTree;
+import dev.postage.report.compare.tools.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

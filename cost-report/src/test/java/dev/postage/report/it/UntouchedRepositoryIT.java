@@ -3,8 +3,8 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.Main;
-import dev.postage.report.cli.releases.ExternalTool;
-import dev.postage.report.cli.session.ShellQuoting;
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Files;
 import java.nio.file.Path;

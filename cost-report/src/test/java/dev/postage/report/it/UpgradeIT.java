@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.postage.report.cli.Main;
-import dev.postage.report.cli.releases.YamlProgram;
-import dev.postage.report.cli.session.ShellQuoting;
+import dev.postage.report.compare.libraries.YamlProgram;
+import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.document.JarChange;
 import dev.postage.report.document.ReportDocument;
 import java.io.IOException;

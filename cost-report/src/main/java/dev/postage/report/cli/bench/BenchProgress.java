@@ -6,28 +6,28 @@ import java.util.Optional;
 import me.tongfei.progressbar.ProgressBar;
 
 /** The progress of throughput runs: a bar on a terminal, and otherwise a line now and then. */
-final class BenchProgress implements AutoCloseable {
+public final class BenchProgress implements AutoCloseable {
     private static final int UNKNOWN = -1;
 
     private final Optional<ProgressBar> bar;
     private final Progress.Activity activity;
 
-    BenchProgress(Console console) {
+    public BenchProgress(Console console) {
         bar = console.showsProgress() ? Optional.of(console.progressBar(UNKNOWN)) : Optional.empty();
         activity = console.progress().begin("preparing the runs", bar.isPresent());
     }
 
     /** Sets the total number of runs, including finished ones. It may be corrected later. */
-    void expectRuns(int runs) {
+    public void expectRuns(int runs) {
         bar.ifPresent(drawn -> drawn.maxHint(runs));
     }
 
-    void beginRun(String what, long messages) {
+    public void beginRun(String what, long messages) {
         activity.describe(what + " with n = " + messages);
         bar.ifPresent(drawn -> drawn.setExtraMessage(" " + what + ", " + messages));
     }
 
-    void endRun() {
+    public void endRun() {
         bar.ifPresent(ProgressBar::step);
     }
 

@@ -1,11 +1,16 @@
 package dev.postage.report.cli.bench;
 
+import dev.postage.report.compare.throughput.Limit;
+import dev.postage.report.compare.throughput.Results;
+import dev.postage.report.compare.throughput.Conditions;
+import dev.postage.report.compare.throughput.LoopResult;
+import dev.postage.report.compare.throughput.ScenarioResult;
 import dev.postage.report.document.text.Numbers;
 import java.util.Comparator;
 import java.util.List;
 
 /** Renders throughput runs as a Markdown page: a summary of each run, and then all figures. */
-final class ThroughputPage {
+public final class ThroughputPage {
     private static final int LONGEST_BAR = 60;
     private static final int NAME_WIDTH = 17;
 

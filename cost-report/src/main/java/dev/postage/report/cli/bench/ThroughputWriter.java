@@ -1,8 +1,9 @@
 package dev.postage.report.cli.bench;
 
+import dev.postage.report.compare.throughput.Results;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.postage.report.cli.session.Console;
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class ThroughputWriter {
     }
 
     /** Shows new results. It may run in a shutdown hook, so it prints a failure instead of throwing it. */
-    void write(Results results) {
+    public void write(Results results) {
         console.out().print(ThroughputTable.render(results));
         console.out().flush();
         try {

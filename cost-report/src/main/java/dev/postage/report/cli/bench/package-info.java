@@ -1,5 +1,2 @@
-/**
- * {@code postage bench} and {@code postage bench-codec}: measures throughput by the clock, with a feeder and a consumer on a
- * real broker, and prints the results with their confidence intervals.
- */
+/** Prints the progress and results of {@code postage bench}, and starts {@code postage bench-codec}. */
 package dev.postage.report.cli.bench;

@@ -1,11 +1,11 @@
 package dev.postage.report.cli.init;
 
-import dev.postage.report.cli.session.Benchmarks;
+import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
-import dev.postage.report.cli.session.ScenarioSelection;
+import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cli.session.Session;
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.document.ReportDocument;

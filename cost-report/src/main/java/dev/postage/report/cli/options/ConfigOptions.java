@@ -1,10 +1,10 @@
 package dev.postage.report.cli.options;
 
-import dev.postage.report.cli.session.Benchmarks;
+import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.GraphSubject;
-import dev.postage.report.cli.session.ScenarioSelection;
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.launch.BenchmarkCase;

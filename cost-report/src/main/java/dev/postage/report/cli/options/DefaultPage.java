@@ -1,6 +1,6 @@
 package dev.postage.report.cli.options;
 
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

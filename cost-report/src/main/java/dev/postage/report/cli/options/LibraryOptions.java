@@ -1,6 +1,6 @@
 package dev.postage.report.cli.options;
 
-import dev.postage.report.cli.upgrade.LibrarySetup;
+import dev.postage.report.cli.comparison.LibrarySetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.postage.report.cli.options;
 
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.UsageException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;

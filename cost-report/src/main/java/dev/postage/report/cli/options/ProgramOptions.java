@@ -1,8 +1,8 @@
 package dev.postage.report.cli.options;
 
 import dev.postage.report.cli.session.Console;
-import dev.postage.report.cli.session.Requests;
-import dev.postage.report.cli.session.UsageException;
+import dev.postage.report.config.selection.Requests;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.LaunchException;

@@ -1,5 +1,6 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.compare.tools.ShellQuoting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

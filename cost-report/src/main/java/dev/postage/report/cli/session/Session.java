@@ -1,5 +1,6 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;

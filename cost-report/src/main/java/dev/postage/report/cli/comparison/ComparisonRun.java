@@ -1,0 +1,274 @@
+package dev.postage.report.cli.comparison;
+
+import dev.postage.report.compare.releases.ClientProgram;
+import dev.postage.report.compare.CommitMessages;
+import dev.postage.report.compare.cache.SuiteCache;
+import dev.postage.report.compare.releases.ReleaseMeasurements;
+import dev.postage.report.compare.releases.ReleaseHistory;
+import dev.postage.report.compare.releases.Bisection;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.releases.ReleaseComparison;
+import dev.postage.report.compare.releases.ReleaseBenchmarks;
+import dev.postage.report.compare.git.BaseChoice;
+import dev.postage.report.compare.sides.SideMeter;
+import dev.postage.report.compare.CommitComparison;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.releases.MeasuredRelease;
+import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.cli.session.ConsoleProgress;
+import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.FlameOutput;
+import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.cli.session.Progress;
+import dev.postage.report.cli.session.Session;
+import dev.postage.report.cli.session.SizedTrees;
+import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Timing;
+import dev.postage.report.document.Upgrade;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.TempFolder;
+import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.MessageCount;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.measure.TreeShape;
+import dev.postage.report.measure.runner.ResultCache;
+import dev.postage.report.measure.timing.SecondOpinion;
+import dev.postage.report.measure.timing.Subject;
+import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The three kinds of upgrade reports. Each method measures, writes the result, and returns the exit code.
+ *
+ * @param messages the sizes of a program's runs
+ * @param timed whether both sides of a comparison are also timed, uncounted
+ * @param typed the user's command, from which follow-up commands are derived
+ */
+public record ComparisonRun(
+        Session session, DocumentWriter writer, MessageCount messages, boolean timed, Invocation typed) {
+    /** How many minor releases a history shows by default. */
+    private static final int MINORS = 10;
+
+    /**
+     * Compares two releases of a library.
+     *
+     * @param versions the two releases, or one range in which to find the release that changed the cost most
+     * @param bisected the metric to search the range by; by default the one that changed most
+     * @param flame where to draw the change; the last run must then be twice the size of the one before
+     * @throws LaunchException if a release cannot be found or measured
+     * @throws IOException if a file cannot be written
+     */
+    public int compareReleases(
+            LibrarySetup library,
+            List<String> versions,
+            ScenarioPlan plan,
+            List<ScopedLimit> limits,
+            Optional<MetricId> bisected,
+            Optional<Path> flame)
+            throws LaunchException, IOException, InterruptedException {
+        boolean range = versions.size() == 1;
+        List<String> ends = range ? RangeSearch.ends(versions.get(0)) : versions;
+        List<MetricId> asked =
+                Stream.concat(bisected.stream(), limited(limits).stream()).toList();
+        messages.fixFor(limits);
+        ReleaseMeasurements releases = library.releases(
+                ends,
+                plan.withMetrics(MetricId.requested(asked)),
+                new RunSeries(messages.deliveries(), false, 1).measuring(asked),
+                messages,
+                session);
+        List<String> pair = ends;
+        Optional<MetricId> drawn = bisected;
+        Invocation command = typed;
+        if (range) {
+            RangeSearch search = new RangeSearch(ends.get(0), ends.get(1), typed, session.console());
+            Bisection.Found found = search.search(releases, bisected);
+            search.announce(library.name(), found);
+            pair = List.of(found.before(), found.after());
+            drawn = Optional.of(found.metric());
+            command = search.comparing(found.before(), found.after());
+        }
+        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.get(0), pair.get(1), limits);
+        if (flame.isPresent()) {
+            drawChange(
+                    releases,
+                    comparison,
+                    drawn.filter(metric -> metric.type().belongsToMethods()).orElse(Metric.INSTRUCTIONS),
+                    flame.get());
+        }
+        int exitCode =
+                write(comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()));
+        if (writer.isVerbose() && flame.isEmpty() && exitCode == ExitCode.LIMIT_BREACHED.code()) {
+            writer.terminal().println("\nDraw a flame graph of the change with: " + withFlame(command));
+        }
+        return exitCode;
+    }
+
+    /**
+     * Compares the benchmarks that a JMH command line selects between two releases of a library.
+     *
+     * @param ownLength whether each case gets its own N
+     * @throws LaunchException if a release cannot be found, or no case can be measured
+     * @throws IOException if a file cannot be written
+     */
+    public int compareBenchmarks(
+            LibrarySetup library, List<String> versions, ScenarioPlan jmh, List<ScopedLimit> limits, boolean ownLength)
+            throws LaunchException, IOException, InterruptedException {
+        RunSeries series = new RunSeries(messages.deliveries(), false, 1);
+        ReleaseMeasurements releases = library.releases(versions, jmh, series, messages, session);
+        return write(new ReleaseBenchmarks(releases, new SideMeter(session, series, messages, false), ownLength)
+                .compare(versions.get(0), versions.get(1), limits));
+    }
+
+    private Timing timing(ReleaseMeasurements releases, ReleaseComparison comparison)
+            throws LaunchException, InterruptedException {
+        try (Engine engine = session.engine();
+                ConsoleProgress progress = session.progress()) {
+            return new SecondOpinion(engine, progress)
+                    .compare(subject(releases, comparison.before()), subject(releases, comparison.after()));
+        }
+    }
+
+    private Subject subject(ReleaseMeasurements releases, MeasuredRelease release) {
+        return new Subject(release.plan(), messages.deliveries().get(0), () -> releases.prepare(release.version()));
+    }
+
+    /**
+     * Shows what a message costs with each of several releases. The exit code is 1 if one of them cannot be measured, or else 4 if
+     * only part of its work was counted.
+     *
+     * @param named the releases; empty for the newest of each of the last ten minor versions
+     * @param metrics those to measure that need a request or further JVMs
+     * @throws LaunchException if the releases cannot be found
+     * @throws IOException if a file cannot be written
+     */
+    public int history(LibrarySetup library, List<String> named, ScenarioPlan plan, List<MetricId> metrics)
+            throws LaunchException, IOException, InterruptedException {
+        ScenarioPlan counting =
+                plan.atLargestSize().called(ClientProgram.VERSION).withMetrics(MetricId.requested(metrics));
+        ReleaseMeasurements releases = library.releases(
+                named,
+                counting,
+                SideMeter.quickestSeries(plan, messages.deliveries()).measuring(metrics),
+                messages,
+                session);
+        ReportDocument document = ReleaseHistory.of(releases, named.isEmpty() ? releases.minors(MINORS) : named);
+        writer.writeHistory(library.name().replaceFirst("[^:]*:", ""), document);
+        return document.exitCode();
+    }
+
+    /**
+     * Compares the project in the working directory with another of its commits.
+     *
+     * @throws ConfigurationException if its configuration is invalid
+     * @throws LimitException if a limit cannot apply
+     * @throws LaunchException if a side cannot be built or measured
+     * @throws IOException if a file cannot be read or written
+     */
+    public int compareWithCommit(BaseChoice choice, CommitOptions options)
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
+        Cleanup cleanup = session.cleanup();
+        Path folder = TempFolder.make(cleanup).toRealPath();
+        Progress.Activity activity = session.console().progress().begin("reading the repository");
+        WorkingCopy repository = new WorkingCopy(session.console().directory(), folder, cleanup);
+        repository.include(options.included());
+        Commit now = new Commit("the working tree", repository.snapshot(outputs(folder), session.console()::note));
+        BaseChoice.Base chosen = choice.choose(repository, now.hash());
+        session.console().err().println("Comparing the working tree with " + chosen.description());
+        Commit base = new Commit(chosen.name(), chosen.hash());
+        CommitMessages accepting = CommitMessages.of(repository.messagesSince(base.hash()));
+        accepting.warnings().forEach(session.console()::note);
+        SuiteCache cache = new SuiteCache(repository, session.console().environment(), session.console()::note);
+        Checkout checkout = new Checkout(repository, folder, options, cleanup, activity::describe);
+        CommitComparison comparison = new CommitComparison(checkout, base, now, options, cache, folder);
+        SideMeter meter = new SideMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);
+        ReportDocument report =
+                comparison.compare(meter, typed.running("init", "--help").toString());
+        return write(
+                new Account(withNotes(chosen.notes(), accepting.applyTo(report))).settled(options.requireChecked()));
+    }
+
+    /** The real paths of what this command writes, which is no part of the user's change. */
+    private List<Path> outputs(Path scratch) throws IOException {
+        List<Path> all = new ArrayList<>(writer.destinations());
+        new ResultCache(session.console().environment()).root().ifPresent(all::add);
+        List<Path> real = new ArrayList<>(List.of(scratch));
+        for (Path path : all) {
+            real.add(path.toFile().getCanonicalFile().toPath());
+        }
+        return real;
+    }
+
+    /** They come first, because a failure has room for only a few notes. */
+    private static ReportDocument withNotes(List<String> notes, ReportDocument report) {
+        Upgrade upgrade = report.upgrade().orElseThrow();
+        List<String> all = new ArrayList<>(notes);
+        all.addAll(upgrade.notes());
+        return report.of(new Upgrade(upgrade.jars(), all));
+    }
+
+    private int write(ReportDocument comparison) throws IOException {
+        writer.print(comparison, false);
+        writer.writeFiles(comparison);
+        return comparison.exitCode();
+    }
+
+    private static List<MetricId> limited(List<ScopedLimit> limits) {
+        return limits.stream().map(scoped -> scoped.limit().measure().id()).toList();
+    }
+
+    private void drawChange(ReleaseMeasurements releases, ReleaseComparison comparison, MetricId metric, Path file)
+            throws LaunchException, IOException, InterruptedException {
+        FlameOutput output = FlameOutput.of(session.console().directory().resolve(file));
+        boolean superlinear = comparison.document().measured().stream()
+                .flatMap(measured -> measured.scaling().stream())
+                .anyMatch(details -> details.changedBeyondLinear(metric));
+        FlameOutput.Named before =
+                new FlameOutput.Named(comparison.before().version(), tree(releases, comparison.before(), superlinear));
+        output.write(
+                        tree(releases, comparison.after(), superlinear),
+                        metric,
+                        Optional.of(before),
+                        Optional.empty(),
+                        SizedTrees.notes(comparison.after().plan(), superlinear))
+                .ifPresent(session.console()::note);
+        session.console().err().println("Wrote " + file);
+    }
+
+    private RecordedTree tree(ReleaseMeasurements releases, MeasuredRelease release, boolean superlinear)
+            throws LaunchException, InterruptedException {
+        List<Long> at = messages.deliveries();
+        releases.prepare(release.version());
+        try (Engine engine = session.engine();
+                ConsoleProgress progress = session.progress()) {
+            SizedTrees.Meter meter =
+                    plan -> engine.tree(plan, at.get(at.size() - 2), new TreeShape(false, false, false), progress);
+            return superlinear ? SizedTrees.of(release.plan(), meter).superlinear() : meter.tree(release.plan());
+        }
+    }
+
+    /** A flame graph needs runs of N and 2N messages. */
+    private Invocation withFlame(Invocation command) {
+        List<Long> at = messages.deliveries();
+        long smaller = Math.max(2, at.get(at.size() - 2));
+        boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
+        return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))
+                .replacing("--timed")
+                .with("--flame", "upgrade-flame.html");
+    }
+}

@@ -1,0 +1,70 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.document.text.PlainText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What Postage changed about a build in order to count its tests.
+ *
+ * @param oldJava the versions of Java that were replaced, because the agent does not run on them
+ * @param newerJava the versions of Java that tests were moved to, because the other side uses them
+ * @param forked whether tests were moved out of Maven's own JVM
+ * @param onOtherJdks the test tasks that were left out, because their module's first one uses another JDK
+ * @param otherTests the goals or tasks that would run further tests
+ */
+public record Adjustments(
+        boolean counted,
+        boolean withoutJacoco,
+        List<String> oldJava,
+        List<String> newerJava,
+        boolean forked,
+        List<String> onOtherJdks,
+        List<String> otherTests) {
+
+    /** What the user should know even if all went well. */
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (!newerJava.isEmpty()) {
+            notes.add(bothRanOn(newerJava));
+        } else if (!oldJava.isEmpty()) {
+            notes.add("Tests for Java " + PlainText.enumerated(oldJava) + " ran on Java "
+                    + Runtime.version().feature() + ", because the agent needs Java 17 or newer.");
+        }
+        if (!onOtherJdks.isEmpty()) {
+            notes.add("NOT CHECKED, because a module is counted on one JDK only: " + String.join(", ", onOtherJdks)
+                    + ".");
+        }
+        return notes;
+    }
+
+    /** The note for a change of JDK, with the versions of Java that were used. */
+    public static String bothRanOn(List<String> versions) {
+        return "The two sides test on different JDKs. Both ran on Java " + PlainText.enumerated(versions)
+                + ", so the effect of the JDK was not checked.";
+    }
+
+    /** How to count the tests that the build has but did not run. */
+    public Optional<String> howToRunOtherTests() {
+        return otherTests.stream()
+                .flatMap(words -> Stream.of(words.split(" ", -1)))
+                .distinct()
+                .reduce((first, second) -> first + " " + second)
+                .map(words -> (words.equals("verify") ? "Failsafe's tests" : "Other test tasks")
+                        + " did not run. To count them too, end the command with: -- " + words);
+    }
+
+    String differences() {
+        return "Postage builds a copy without the files that Git ignores (see --include)"
+                + (counted ? ", and runs the tests with its agent" : "")
+                + (withoutJacoco ? ", without JaCoCo" : "")
+                + (forked ? ", in a forked JVM" : "")
+                + (newerJava.isEmpty() ? "" : ", on Java " + PlainText.enumerated(newerJava))
+                + (oldJava.isEmpty() || !newerJava.isEmpty()
+                        ? ""
+                        : ", on Java " + Runtime.version().feature() + " instead of " + PlainText.enumerated(oldJava))
+                + ".";
+    }
+}

@@ -1,0 +1,161 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.tools.XmlFile;
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The Maven or Gradle build of whichever commit is in a temporary checkout. Not thread-safe. */
+public final class Build {
+    private static final List<String> FILES =
+            List.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
+
+    /** An argument whose value could be a secret, which the name of a test is not. */
+    private static final Pattern SETTING = Pattern.compile("(?s)(?!-D(it\\.)?test=|--tests=).*=.*");
+
+    private final WorkingCopy repository;
+    private final Path checkout;
+    private final BuildExchange exchange;
+    private final List<String> arguments;
+    private final boolean scenarios;
+    private final Secrets secrets;
+    private final Cleanup cleanup;
+    private final TestJdks jdks = new TestJdks();
+    private List<Path> changed = List.of();
+    private Optional<Path> folder = Optional.empty();
+    private boolean whole;
+    private boolean first = true;
+
+    /**
+     * @param checkout the root of the checkout; temporary files go beside its parent
+     * @param arguments the user's, for the build tool
+     * @param scenarios whether to build what scenarios and cost tests need
+     */
+    public Build(WorkingCopy repository, Path checkout, List<String> arguments, boolean scenarios, Cleanup cleanup) {
+        this.repository = repository;
+        this.checkout = checkout;
+        this.exchange = new BuildExchange(checkout.getParent().resolveSibling("exchange"));
+        this.arguments = List.copyOf(arguments);
+        this.scenarios = scenarios;
+        this.secrets = Secrets.inEnvironment(System.getenv(), checkout)
+                .addArguments(
+                        arguments.stream().filter(SETTING.asMatchPredicate()).toList());
+        this.cleanup = cleanup;
+    }
+
+    /**
+     * From now on, skips the modules that no change in these files can reach.
+     *
+     * @param files relative to the root of the repository; none to skip nothing
+     */
+    public void limitTo(List<String> files) {
+        changed = ChangedModules.of(files).stream().map(checkout::resolve).toList();
+    }
+
+    /** Whether earlier counts are outdated, because a later run needed a newer JDK. From then on, all runs use that one. */
+    public boolean movedToNewerJdk() {
+        return jdks.raised();
+    }
+
+    /** A text that changes with the way in which the project is built. It may contain secrets. */
+    public String description() {
+        return arguments + (scenarios ? " with scenarios" : "") + (whole ? " whole" : "");
+    }
+
+    /**
+     * Builds what is not built yet, and runs tests. A module that fails does not stop the others.
+     *
+     * @throws LaunchException if there is no build file, or the tool cannot be started
+     */
+    public BuildResult run(TestSelection tests) throws LaunchException, IOException, InterruptedException {
+        if (first) {
+            repository.included().addTo(secrets);
+        }
+        BuildResult lean = runOnce(tests);
+        boolean mayNeedMore = first
+                && broken(lean) > 0
+                && (!lean.unreached().isEmpty() || (isMaven() && lean.modules().size() > 1));
+        first = false;
+        if (!mayNeedMore) {
+            return lean;
+        }
+        // a module may need a sibling's jar rather than its classes, or a sibling that it does not declare
+        whole = true;
+        BuildResult second = runOnce(tests);
+        whole = broken(second) < broken(lean);
+        return whole ? second : lean;
+    }
+
+    private static long broken(BuildResult result) {
+        return result.failures().values().stream()
+                .filter(failure -> !failure.inTests())
+                .count();
+    }
+
+    private BuildResult runOnce(TestSelection tests) throws LaunchException, IOException, InterruptedException {
+        request(tests);
+        BuildTool tool = isMaven() ? MavenTool.in(folder(), checkout, cleanup) : new GradleTool(folder(), cleanup);
+        List<String> words = new ArrayList<>(List.of("-Dpostage.cost=" + tests.costMode()));
+        if (tests.kind() != TestSelection.Kind.COST) {
+            words.add("-Dpostage.skip");
+        }
+        if (tests.kind() == TestSelection.Kind.NONE) {
+            words.add("-DskipTests");
+        }
+        words.addAll(arguments);
+        ExternalTool.Result output = tool.run(words, exchange);
+        BuildExchange.Facts facts = exchange.facts();
+        jdks.learn(facts);
+        return new BuildReader(tool, checkout, folder(), facts, output, secrets).read();
+    }
+
+    private void request(TestSelection tests) throws IOException {
+        exchange.reset();
+        if (tests.kind() != TestSelection.Kind.NONE) {
+            exchange.set("tests", List.of(tests.kind().name().toLowerCase(Locale.ROOT)));
+        }
+        exchange.set("modules", tests.modules());
+        exchange.set("classes", tests.classes());
+        exchange.set("changed", changed);
+        exchange.set("scenarios", scenarios && tests.modules().isEmpty());
+        exchange.set("whole", whole);
+        if (tests.agent().isPresent()) {
+            tests.agent().get().writeTo(exchange);
+            jdks.writeTo(exchange);
+        }
+    }
+
+    /** Some Gradle projects keep a POM that only lists their dependencies, for tools that scan them. */
+    private boolean isMaven() throws LaunchException {
+        Path pom = folder().resolve("pom.xml");
+        boolean onlyDependencies = XmlFile.root(pom)
+                .filter(project -> !MavenTool.discoversSubprojects(project))
+                .filter(project -> Stream.of("build", "parent", "modules", "subprojects", "properties")
+                        .allMatch(name -> XmlFile.child(project, name).isEmpty()))
+                .isPresent();
+        return Files.isRegularFile(pom) && !(onlyDependencies && Files.isDirectory(folder().resolve("gradle/wrapper")));
+    }
+
+    /** The user's folder, or the nearest above it that has a build file. The first side decides, because it names the modules. */
+    private Path folder() throws LaunchException {
+        folder = folder.or(() -> Stream.iterate(
+                        checkout.resolve(repository.prefix()), place -> place.startsWith(checkout), Path::getParent)
+                .filter(place -> FILES.stream().map(place::resolve).anyMatch(Files::isRegularFile))
+                .findFirst());
+        return folder.filter(Files::isDirectory)
+                .orElseThrow(() -> new LaunchException(
+                        "there is no pom.xml, build.gradle or settings.gradle in this folder or above it."
+                                + " Run the command in a Maven or Gradle project that exists on both sides"));
+    }
+}

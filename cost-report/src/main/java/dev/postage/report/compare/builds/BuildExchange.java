@@ -1,0 +1,113 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.tools.FileTree;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The UTF-8 files through which Postage talks to its Maven extension and its Gradle init script.
+ *
+ * <p>Each setting is a file in {@code request}, with one value per line. Besides those of {@link SuiteAgent}, they are:
+ *
+ * <ul>
+ *   <li>{@code tests}, {@code modules}, {@code classes}: the {@link TestSelection}
+ *   <li>{@code changed}: the folders of the modules that have changed; empty if any may be affected
+ *   <li>{@code folder}: only the modules in this folder are selected
+ *   <li>{@code scenarios}: set if scenarios and cost tests are wanted
+ *   <li>{@code whole}: set to build all modules, and with Maven to package them
+ *   <li>{@code newest-java}: the {@link TestJdks}, each as a module's folder, a version and an executable
+ *   <li>{@code class-path-goal}: a Maven goal that resolves a module's class path
+ *   <li>{@code tool-options}: the user's own {@code JAVA_TOOL_OPTIONS}, for the JVMs that Gradle starts
+ * </ul>
+ *
+ * <p>The build appends rows to {@code facts}: a module's folder, a key and a value, separated by tabs. The keys are:
+ *
+ * <ul>
+ *   <li>{@code output}, {@code tests}, {@code classpath}, {@code benchmarks}, {@code declared}, {@code selected}: the {@link BuiltModule}
+ *   <li>{@code jdk}, {@code uncompiled} and the keys of {@code BuildLayout}: further folders of that module
+ *   <li>{@code unreached}, {@code counts}, {@code broken}, {@code crashed}: the {@link BuildResult}
+ *   <li>{@code reports}, a folder of Surefire's reports, or {@code outcome}, with a test's class, name, status and message
+ *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
+ *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}
+ * </ul>
+ */
+record BuildExchange(Path folder) {
+    /** Tells the build where the folder is. */
+    static final String VARIABLE = "POSTAGE_BUILD_EXCHANGE";
+
+    record Fact(Path module, String key, List<String> values) {
+        String value() {
+            return values.get(0);
+        }
+    }
+
+    /** What one run has reported, in order. */
+    record Facts(List<Fact> all) {
+        Stream<Fact> withKey(String key) {
+            return all.stream().filter(fact -> fact.key().equals(key));
+        }
+
+        List<String> values(String key) {
+            return withKey(key).map(Fact::value).distinct().toList();
+        }
+
+        List<Path> paths(String key) {
+            return withKey(key)
+                    .map(fact -> fact.module().resolve(fact.value()).normalize())
+                    .distinct()
+                    .toList();
+        }
+
+        boolean has(String key) {
+            return withKey(key).findAny().isPresent();
+        }
+
+        Facts about(Path module) {
+            return new Facts(
+                    all.stream().filter(fact -> fact.module().equals(module)).toList());
+        }
+    }
+
+    /** Forgets the last run. */
+    void reset() throws IOException {
+        FileTree.delete(folder.resolve("request"));
+        Files.createDirectories(folder.resolve("request"));
+        Files.writeString(folder.resolve("facts"), "");
+    }
+
+    void set(String name, Collection<?> values) throws IOException {
+        Files.write(
+                folder.resolve("request").resolve(name),
+                values.stream().map(Object::toString).toList());
+    }
+
+    void set(String name, boolean on) throws IOException {
+        set(name, on ? List.of(true) : List.of());
+    }
+
+    /** Copies one of Postage's resources into the folder. */
+    void provide(String resource, String target) throws IOException {
+        Path file = folder.resolve(target);
+        Files.createDirectories(file.getParent());
+        // postage.jar hides the classes of the command line under another extension
+        String name = BuildExchange.class.getResource(resource) == null ? resource + "data" : resource;
+        try (InputStream content = BuildExchange.class.getResourceAsStream(name)) {
+            Files.copy(content, file, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    Facts facts() throws IOException {
+        return new Facts(Files.readAllLines(folder.resolve("facts")).stream()
+                .distinct()
+                .map(line -> List.of(line.split("\t", -1)))
+                .filter(row -> row.size() > 2)
+                .map(row -> new Fact(Path.of(row.get(0)), row.get(1), row.subList(2, row.size())))
+                .toList());
+    }
+}

@@ -1,0 +1,178 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.builds.BuildExchange.Fact;
+import dev.postage.report.compare.builds.BuildExchange.Facts;
+import dev.postage.report.compare.builds.BuildResult.Failure;
+import dev.postage.report.compare.builds.BuildResult.Outcome;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.JavaHome;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Secrets;
+import dev.postage.report.measure.suite.BuildLayout;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Turns what a build has reported and printed into its result.
+ *
+ * @param folder what the names of modules are relative to
+ */
+record BuildReader(
+        BuildTool tool, Path checkout, Path folder, Facts facts, ExternalTool.Result output, Secrets secrets) {
+    /** What javac, kotlinc and groovyc print, under Maven or Gradle. */
+    private static final Pattern COMPILER_ERROR =
+            Pattern.compile("^(\\[ERROR] |e: ).*\\.(java|kt|groovy|scala):|\\.(java:\\d+: error|groovy: \\d+):");
+
+    /** What a JVM prints if it cannot start or go on. Build tools only report its exit code. */
+    private static final Pattern JVM_ERROR = Pattern.compile(
+            "^(\\[\\w+] )?(Unrecognized (VM )?option|Error occurred during init|Error: |postage[ -]agent: |# +SIG|(Exception.*)?java\\.lang\\.(OutOfMemory|UnsupportedClassVersion)Error)");
+
+    private static final Pattern BOILERPLATE = Pattern.compile(
+            "^Failed to execute goal (\\S+?:)?|\\[ERROR] |file://|There are test failures\\.|(Please refer to|See) \\S+ for the individual.*?\\[date]\\.dumpstream\\.|Command was .*");
+    private static final int MAX_REASON = 300;
+
+    BuildResult read() throws IOException {
+        Map<String, Jar> jars = facts.values("classpath").stream()
+                .collect(Collectors.toMap(file -> file, file -> Jar.of(Path.of(file))));
+        return new BuildResult(
+                facts.withKey("output")
+                        .map(fact -> module(fact.module(), jars))
+                        .distinct()
+                        .sorted(Comparator.comparing(BuiltModule::name))
+                        .toList(),
+                facts.withKey("unreached")
+                        .map(fact -> name(fact.module()))
+                        .sorted()
+                        .toList(),
+                tool.outcomes(facts).stream().map(this::withoutSecrets).toList(),
+                takeCounts(),
+                failures(),
+                new Adjustments(
+                        facts.has("counts"),
+                        facts.has("jacoco"),
+                        facts.values("old-java"),
+                        facts.values("newer-java"),
+                        facts.has("forked"),
+                        facts.values("other-jdk"),
+                        facts.values("other-tests")),
+                new BuildLog(output.text(), secrets));
+    }
+
+    private String name(Path module) {
+        return folder.relativize(module).toString();
+    }
+
+    private BuiltModule module(Path place, Map<String, Jar> jars) {
+        Facts own = facts.about(place);
+        return new BuiltModule(
+                name(place),
+                place,
+                Path.of(own.values("output").get(0)),
+                BuildLayout.reported(own::paths),
+                own.paths("uncompiled"),
+                own.paths("jdk").stream()
+                        .flatMap(BuildReader::supportedJdk)
+                        .max(Comparator.comparingInt(JavaHome::feature)),
+                own.paths("tests"),
+                own.values("classpath").stream().map(jars::get).toList(),
+                own.paths(own.has("benchmarks") ? "benchmarks" : "classpath"),
+                Set.copyOf(own.values("declared")),
+                own.has("selected"));
+    }
+
+    private static Stream<JavaHome> supportedJdk(Path home) {
+        try {
+            return Stream.of(JavaHome.choose(Optional.of(home), Map.of()));
+        } catch (LaunchException unsupported) {
+            return Stream.empty();
+        }
+    }
+
+    /** The name of a test may include its arguments. */
+    private Outcome withoutSecrets(Outcome test) {
+        return new Outcome(
+                test.module(),
+                test.className(),
+                secrets.hideIn(test.name()),
+                test.status(),
+                secrets.hideIn(test.message()));
+    }
+
+    /** Moves the counts out of the way of the next run. */
+    private Map<String, Path> takeCounts() throws IOException {
+        Map<String, Path> counts = new HashMap<>();
+        for (Fact fact : facts.withKey("counts").toList()) {
+            Path written = Path.of(fact.value());
+            if (Files.isDirectory(written)) {
+                counts.put(
+                        name(fact.module()),
+                        Files.move(
+                                written,
+                                Files.createTempDirectory(written.getParent(), "run")
+                                        .resolve("counts")));
+            }
+        }
+        return counts;
+    }
+
+    private Map<String, Failure> failures() {
+        Map<String, Failure> failures = new LinkedHashMap<>();
+        facts.all().stream()
+                .filter(fact -> fact.key().equals("broken") || fact.key().equals("crashed"))
+                .sorted(Comparator.comparing(fact -> fact.value().isEmpty()))
+                .forEach(fact -> failures.putIfAbsent(
+                        name(fact.module()),
+                        fact.key().equals("crashed") ? crash(fact.value()) : broken(fact.module(), fact.value())));
+        facts.withKey("output")
+                .forEach(fact -> tool.crash(facts.about(fact.module()), output.text())
+                        .ifPresent(reason -> failures.putIfAbsent(name(fact.module()), crash(reason))));
+        if (failures.isEmpty() && (output.exitCode() != 0 || !facts.has("output"))) {
+            // the build itself has died, so no module's results can be trusted
+            failures.put("", broken(folder, ""));
+            facts.withKey("output").forEach(fact -> failures.put(name(fact.module()), failures.get("")));
+        }
+        return failures;
+    }
+
+    private Failure crash(String reason) {
+        return new Failure(
+                readable(output.text()
+                        .lines()
+                        .filter(JVM_ERROR.asPredicate())
+                        .findFirst()
+                        .orElse(reason)),
+                true);
+    }
+
+    /** A wrapper that cannot download its tool prints no line in the tool's format. */
+    private Failure broken(Path module, String reason) {
+        Stream<String> compiler = output.text()
+                .lines()
+                .filter(COMPILER_ERROR.asPredicate())
+                .filter(line -> line.contains(module + File.separator) && reason.contains("ompil"));
+        return new Failure(
+                readable(Stream.concat(compiler, Stream.of(reason, tool.errors(output.text()), output.summary()))
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElseThrow()),
+                false);
+    }
+
+    private String readable(String reason) {
+        String text = BOILERPLATE.matcher(secrets.hideIn(reason)).replaceAll("").replace(checkout + File.separator, "");
+        return PlainText.shortened(text.replaceAll("\\s+", " ").strip().replaceFirst("[.:?]$", ""), MAX_REASON);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.postage.report.compare.builds;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What one run of a build reported. Modules go by their names, and no text contains a secret.
+ *
+ * @param modules those that it built, or tried to
+ * @param unreached those whose tests were skipped, because the change cannot reach them
+ * @param outcomes one for each invocation of a test, and for each class that failed or was skipped as a whole
+ * @param counts the folder of each module's counts files, if it has any
+ * @param failures the modules that were not built and tested to the end, starting with the first that failed
+ */
+public record BuildResult(
+        List<BuiltModule> modules,
+        List<String> unreached,
+        List<Outcome> outcomes,
+        Map<String, Path> counts,
+        Map<String, Failure> failures,
+        Adjustments adjustments,
+        BuildLog log) {
+
+    /** How a test ended. Disabled and aborted tests are skipped. */
+    public enum Status {
+        PASSED,
+        FAILED,
+        SKIPPED
+    }
+
+    /**
+     * One test's result.
+     *
+     * @param module the folder of its module
+     * @param className binary name of its class
+     * @param name starts with the method's name, such as {@code adds(int)[2]}; anything else for a whole class
+     * @param message why it failed or was skipped; may be empty
+     */
+    public record Outcome(Path module, String className, String name, Status status, String message) {}
+
+    /**
+     * Why a module has no complete results.
+     *
+     * @param inTests true if a test JVM broke down, and false if another step of the build failed
+     */
+    public record Failure(String reason, boolean inTests) {}
+
+    /** The modules without a failure. */
+    public List<BuiltModule> finished() {
+        return modules.stream()
+                .filter(module -> !failures.containsKey(module.name()))
+                .toList();
+    }
+
+    /** The folders of the modules with these names. */
+    public List<Path> folders(Collection<String> names) {
+        return modules.stream()
+                .filter(module -> names.contains(module.name()))
+                .map(BuiltModule::folder)
+                .toList();
+    }
+
+    /** Why the build may not have run all tests; empty if it ran to its end. */
+    public Optional<String> breakdown() {
+        return failures.values().stream().findFirst().map(Failure::reason);
+    }
+
+    /** Says how this run differed from the user's own, and where its log is. */
+    public String troubleshooting() {
+        return adjustments.differences() + " " + log.whereabouts();
+    }
+}

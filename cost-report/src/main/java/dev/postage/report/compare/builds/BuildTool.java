@@ -1,0 +1,47 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.builds.BuildExchange.Facts;
+import dev.postage.report.compare.builds.BuildResult.Outcome;
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Maven or Gradle, in one folder of a checkout. */
+interface BuildTool {
+    /**
+     * The variables to start the tool with. A single build ends before the optimising compiler pays off, and takes about half the
+     * processor time without it. The user's own options come last, and win.
+     *
+     * @param options the variable from which the tool's JVM takes its options
+     */
+    static Map<String, String> variables(BuildExchange exchange, String options) {
+        return Map.of(
+                BuildExchange.VARIABLE,
+                exchange.folder().toString(),
+                options,
+                "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m "
+                        + System.getenv().getOrDefault(options, ""));
+    }
+
+    /**
+     * Runs the build to its end, and carries on after failures.
+     *
+     * @throws LaunchException if it cannot be started
+     */
+    ExternalTool.Result run(List<String> arguments, BuildExchange exchange)
+            throws LaunchException, IOException, InterruptedException;
+
+    /** The results of the tests in the run that has just ended. */
+    List<Outcome> outcomes(Facts facts) throws IOException;
+
+    /** What the output gives as the reason for a failure; empty if it has none in the tool's format. */
+    String errors(String output);
+
+    /** Why a test JVM of this module broke down, if only the output tells. */
+    default Optional<String> crash(Facts module, String output) {
+        return Optional.empty();
+    }
+}

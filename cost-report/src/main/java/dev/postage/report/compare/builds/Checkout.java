@@ -1,0 +1,186 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.JavaHome;
+import dev.postage.report.launch.LaunchException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A temporary checkout that holds one commit at a time. All commits get the same folder, so that not even its name differs. The
+ * others wait beside it, so that none is built twice. The user's own files are left alone. Not thread-safe.
+ */
+public final class Checkout {
+    private final WorkingCopy repository;
+    private final Path root;
+    private final Build build;
+    private final Consumer<String> steps;
+    private final Map<Commit, BuildResult> builds = new HashMap<>();
+    private final List<Commit> commits = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private Optional<Commit> current = Optional.empty();
+
+    /**
+     * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
+     * @param steps is told what is being done, such as "building main"
+     */
+    public Checkout(WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Consumer<String> steps) {
+        this.repository = repository;
+        // Gradle names a project after its folder
+        this.root = folder.resolve("checkout")
+                .resolve(Objects.toString(repository.root().getFileName(), "project"));
+        this.build = new Build(
+                repository, root, options.buildArguments(), options.subject() != CommitOptions.Subject.TESTS, cleanup);
+        this.steps = steps;
+    }
+
+    /** From now on, skips the modules that the difference between two commits cannot reach. */
+    public void limitToChange(Commit base, Commit now) throws LaunchException, InterruptedException {
+        build.limitTo(repository.changedFiles(base.hash(), now.hash()));
+    }
+
+    /** The folders with changed code that the build of {@code now} leaves out, such as an included build's. */
+    public List<String> changedElsewhere(Commit base, Commit now) throws LaunchException, IOException, InterruptedException {
+        switchTo(now);
+        List<String> files = repository.changedFiles(base.hash(), now.hash());
+        Stream<String> uncompiled = builds.get(now).modules().stream()
+                .flatMap(module -> module.uncompiled().stream())
+                .filter(folder -> folder.startsWith(root))
+                .map(folder -> root.relativize(folder).toString().replace(File.separatorChar, '/'))
+                .filter(folder -> files.stream().anyMatch(file -> file.startsWith(folder + "/")));
+        Stream<String> unknown = ChangedModules.withMainCode(files).stream()
+                .filter(folder -> Files.isDirectory(root.resolve(folder)))
+                .filter(folder -> builds.get(now).modules().stream()
+                        .noneMatch(module -> module.folder().equals(root.resolve(folder))));
+        return Stream.concat(unknown, uncompiled).distinct().toList();
+    }
+
+    /** From now on, skips no module. */
+    public void includeAll() {
+        build.limitTo(List.of());
+        builds.clear();
+    }
+
+    /**
+     * Builds a commit as far as necessary, and runs tests.
+     *
+     * @param step what to tell the user, up to the name of the commit
+     * @throws LaunchException if it cannot be checked out, or its build cannot be started
+     */
+    public BuildResult run(String step, Commit commit, TestSelection tests)
+            throws LaunchException, IOException, InterruptedException {
+        switchTo(commit);
+        steps.accept(step + " " + commit.name());
+        BuildResult result = build.run(tests);
+        builds.putIfAbsent(commit, result);
+        steps.accept("measuring " + commit.name());
+        return result;
+    }
+
+    /**
+     * Makes a commit the current one, and compiles it unless its tests have run. Their caller reports the modules that failed then.
+     *
+     * @return the modules in the user's folder that were built
+     * @throws LaunchException if it has to be compiled, and does not build
+     */
+    public List<BuiltModule> build(Commit commit) throws LaunchException, IOException, InterruptedException {
+        switchTo(commit);
+        if (!builds.containsKey(commit)) {
+            BuildResult result = run("building", commit, TestSelection.NONE);
+            if (result.breakdown().isPresent()) {
+                throw failure(
+                        commit.name() + " does not build: " + result.breakdown().get(), result);
+            }
+        }
+        Map<String, BuildResult.Failure> failures = builds.get(commit).failures();
+        return builds.get(commit).modules().stream()
+                .filter(module -> module.selected()
+                        && (!failures.containsKey(module.name())
+                                || failures.get(module.name()).inTests()))
+                .toList();
+    }
+
+    private void switchTo(Commit commit) throws LaunchException, IOException, InterruptedException {
+        if (current.equals(Optional.of(commit))) {
+            return;
+        }
+        if (current.isPresent()) {
+            Files.move(root, aside(current.get()));
+        }
+        current = Optional.of(commit);
+        if (commits.contains(commit)) {
+            Files.move(aside(commit), root);
+        } else {
+            steps.accept("checking out " + commit.name());
+            commits.add(commit);
+            Files.createDirectories(root.getParent());
+            repository.checkOut(commit.hash(), root);
+            repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
+        }
+    }
+
+    /** Whether an existing file belongs to the private checkout, after following symbolic links. */
+    public boolean contains(Path file) throws IOException {
+        return file.toRealPath().startsWith(root.toRealPath());
+    }
+
+    private Path aside(Commit commit) {
+        return root.getParent().resolveSibling("side-" + commits.indexOf(commit));
+    }
+
+    /** The libraries of each module, without the project's own code; empty unless the commit was built. */
+    public Optional<Map<String, List<Jar>>> libraries(Commit commit) {
+        return Optional.ofNullable(builds.get(commit))
+                .map(result -> result.modules().stream()
+                        .collect(Collectors.toMap(
+                                BuiltModule::name,
+                                module -> module.classPath().stream()
+                                        .filter(jar -> !jar.file().startsWith(root))
+                                        .toList())));
+    }
+
+    /** The JDKs of a module in the commits built so far. */
+    public List<JavaHome> jdks(String module) {
+        return commits.stream()
+                .flatMap(commit -> Stream.ofNullable(builds.get(commit)))
+                .flatMap(result -> result.modules().stream())
+                .filter(built -> built.name().equals(module))
+                .flatMap(built -> built.jdk().stream())
+                .toList();
+    }
+
+    /** See {@link Build#movedToNewerJdk}. */
+    public boolean movedToNewerJdk() {
+        return build.movedToNewerJdk();
+    }
+
+    /** See {@link Build#description}. */
+    public String description() {
+        return build.description();
+    }
+
+    /** An error that goes on to say what the checkout lacked, what else differed from the user's build, and where the log is. */
+    public LaunchException failure(String reason, BuildResult result) {
+        return new LaunchException(reason + ".\n"
+                + notes().stream().map(note -> note + "\n").collect(Collectors.joining()) + result.troubleshooting());
+    }
+
+    /** Says which files the checkouts have lacked, since a test that reads one does other work. */
+    public List<String> notes() {
+        return notes.stream().distinct().toList();
+    }
+}

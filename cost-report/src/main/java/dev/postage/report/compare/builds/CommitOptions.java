@@ -1,0 +1,36 @@
+package dev.postage.report.compare.builds;
+
+import java.util.List;
+
+/**
+ * What the user asked of a comparison of two commits.
+ *
+ * @param limits as the user wrote them
+ * @param strict whether small growth fails ordinary tests too
+ * @param requireChecked whether every changed method must run in a checked test
+ * @param buildArguments for Maven or Gradle; they may contain secrets
+ * @param included paths or globs of ignored files that both checkouts need
+ */
+public record CommitOptions(
+        List<String> limits,
+        boolean strict,
+        boolean requireChecked,
+        Subject subject,
+        List<String> buildArguments,
+        List<String> included) {
+    public CommitOptions {
+        limits = List.copyOf(limits);
+        buildArguments = List.copyOf(buildArguments);
+        included = List.copyOf(included);
+    }
+
+    /** What is measured. */
+    public enum Subject {
+        /** The ordinary tests alone. */
+        TESTS,
+        /** The scenarios and the tests with {@code @MessageCost}, or the ordinary tests if there are neither. */
+        SCENARIOS_OR_TESTS,
+        /** Whatever the project has of the three. */
+        ALL
+    }
+}

@@ -1,0 +1,84 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.tools.BuildWrapper;
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.builds.BuildExchange.Facts;
+import dev.postage.report.compare.builds.BuildResult.Outcome;
+import dev.postage.report.compare.builds.BuildResult.Status;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs Gradle with Postage's init script, so the project need not apply any plugin. */
+record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
+    private static final String SCRIPT = "postage.init.gradle";
+    private static final String WRAPPER = BuildWrapper.WINDOWS ? "gradlew.bat" : "gradlew";
+    private static final int ERROR_LINES = 4;
+
+    /** Unlike {@code org.gradle.jvmargs}, this replaces none of the project's options. The script restores it for tests. */
+    private static final String OPTIONS = "JAVA_TOOL_OPTIONS";
+
+    @Override
+    public ExternalTool.Result run(List<String> arguments, BuildExchange exchange)
+            throws LaunchException, IOException, InterruptedException {
+        exchange.provide(SCRIPT, SCRIPT);
+        exchange.set("tool-options", Stream.ofNullable(System.getenv(OPTIONS)).toList());
+        List<String> command = new ArrayList<>(BuildWrapper.find(folder, WRAPPER)
+                .map(BuildWrapper::command)
+                .orElse(List.of(BuildWrapper.WINDOWS ? "gradle.bat" : "gradle")));
+        command.addAll(List.of(
+                "--continue",
+                // a daemon would outlive the checkout, and would not end on Ctrl-C
+                "--no-daemon",
+                // as properties, these suit every version, and don't clash with the user's options
+                "-Dorg.gradle.console=plain",
+                "-Dorg.gradle.warning.mode=none",
+                // the script reads the project while tasks run
+                "-Dorg.gradle.configuration-cache=false",
+                "-Dorg.gradle.unsafe.configuration-cache=false",
+                "-Dorg.gradle.unsafe.isolated-projects=false",
+                "-Dorg.gradle.configureondemand=false",
+                "--init-script",
+                exchange.folder().resolve(SCRIPT).toString(),
+                // Gradle refuses an option such as --tests unless a task comes first
+                "postageDescribe"));
+        arguments.stream()
+                .filter(word -> !word.matches("--(daemon|configuration-cache)"))
+                .forEach(command::add);
+        return new ExternalTool(
+                        folder,
+                        BuildTool.variables(exchange, OPTIONS),
+                        command.get(0)
+                                + " cannot be started. Put Gradle on the PATH, or add a working gradlew to the project")
+                .run(command, cleanup);
+    }
+
+    @Override
+    public List<Outcome> outcomes(Facts facts) {
+        return facts.withKey("outcome")
+                .map(row -> new Outcome(
+                        row.module(),
+                        row.value(),
+                        row.values().get(1),
+                        Status.valueOf(row.values().get(2)),
+                        row.values().get(3)))
+                .toList();
+    }
+
+    @Override
+    public String errors(String output) {
+        return output.lines()
+                .dropWhile(line -> !line.startsWith("* What went wrong"))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("* "))
+                .filter(line -> !line.isBlank())
+                .limit(ERROR_LINES)
+                .map(line -> line.strip().replaceFirst("^> ", ""))
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,76 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.tools.BuildWrapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The agent in the test JVMs of a build.
+ *
+ * @param jar an absolute path
+ * @param classCache an existing folder, which all modules and commits share
+ * @param longTimeouts whether the timeouts of tests are extended
+ */
+public record SuiteAgent(Path jar, Path classCache, boolean longTimeouts) {
+    /** Instrumented methods have larger frames. */
+    private static final String STACK_SIZE = "-Xss8m";
+
+    /** Optimising instrumented code that is only warm takes longer than it saves. The build plugins pass the same. */
+    private static final List<String> JIT_OPTIONS = List.of(
+            "-XX:Tier4InvocationThreshold=500000",
+            "-XX:Tier4MinInvocationThreshold=60000",
+            "-XX:Tier4CompileThreshold=1500000",
+            "-XX:Tier4BackEdgeThreshold=4000000");
+
+    /** Jazzer would add its probes to all classes, and every test that runs after a fuzz test would pay for them. */
+    private static final String NO_FUZZING_PROBES = "-Djazzer.hooks=false";
+
+    /** Up to Java 15, reflection could reach into the JDK. These are the packages that old libraries use that for. */
+    private static final List<String> ONCE_OPEN = List.of(
+            "java.lang",
+            "java.lang.reflect",
+            "java.lang.invoke",
+            "java.io",
+            "java.math",
+            "java.net",
+            "java.nio",
+            "java.text",
+            "java.time",
+            "java.util",
+            "java.util.concurrent",
+            "java.util.concurrent.atomic",
+            "java.util.regex",
+            "sun.nio.ch");
+
+    /** These versions of JaCoCo open {@code java.lang} to all tests, and many a project depends on that without knowing. */
+    private static final String OLD_JACOCO = "0\\.8\\.[3-8]";
+
+    /** Adds its settings. The build puts the default options before its own, and replaces {@code {counts}} with a folder. */
+    void writeTo(BuildExchange exchange) throws IOException {
+        exchange.set(
+                "agent",
+                List.of("-javaagent:" + jar + "=out={counts}/{pid}.counts,woven="
+                        + classCache.toString().replace(",", ",,") + (longTimeouts ? ",timeouts=long" : "")));
+        exchange.set(
+                "default-options",
+                Stream.concat(Stream.of(STACK_SIZE, NO_FUZZING_PROBES), JIT_OPTIONS.stream())
+                        .toList());
+        exchange.set(
+                "java",
+                List.of(Path.of(System.getProperty("java.home"), "bin", BuildWrapper.WINDOWS ? "java.exe" : "java")));
+        exchange.set(
+                "old-java-options",
+                Stream.concat(
+                                Stream.of("-XX:+IgnoreUnrecognizedVMOptions"),
+                                ONCE_OPEN.stream().map(SuiteAgent::opening))
+                        .toList());
+        exchange.set("old-jacoco", List.of(OLD_JACOCO));
+        exchange.set("old-jacoco-options", List.of(opening("java.lang")));
+    }
+
+    private static String opening(String packageName) {
+        return "--add-opens=java.base/" + packageName + "=ALL-UNNAMED";
+    }
+}

@@ -1,0 +1,39 @@
+package dev.postage.report.compare.builds;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tests that one run of a build is asked for.
+ *
+ * @param costMode the value of the system property {@code postage.cost}
+ * @param modules the folders of modules that an earlier run has built; empty for all that the change can reach
+ * @param classes the test classes that must run; empty for all. Others may run too
+ * @param agent empty to run the tests as the project does, with its own JDK and JaCoCo
+ */
+public record TestSelection(
+        Kind kind, String costMode, List<Path> modules, Collection<String> classes, Optional<SuiteAgent> agent) {
+    /** Only compiles. */
+    public static final TestSelection NONE =
+            new TestSelection(Kind.NONE, "skip", List.of(), List.of(), Optional.empty());
+
+    /** The kinds of tests. */
+    public enum Kind {
+        NONE,
+        ORDINARY,
+        COST
+    }
+
+    /** Tests without {@code @MessageCost}. */
+    public static TestSelection ordinary(List<Path> modules, Collection<String> classes, Optional<SuiteAgent> agent) {
+        return new TestSelection(Kind.ORDINARY, "skip", modules, classes, agent);
+    }
+
+    /** Classes that have tests with {@code @MessageCost}. */
+    public static TestSelection costTests(Collection<BuiltModule> modules, Collection<String> classes, String mode) {
+        return new TestSelection(
+                Kind.COST, mode, modules.stream().map(BuiltModule::folder).toList(), classes, Optional.empty());
+    }
+}

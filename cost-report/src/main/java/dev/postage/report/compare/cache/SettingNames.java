@@ -1,0 +1,84 @@
+package dev.postage.report.compare.cache;
+
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * The settings that a project or its libraries name. Frameworks bind {@code SHOP_PAGE_SIZE} to {@code shop.page-size}, so a
+ * variable may be read if its first words spell a property or a group of properties.
+ *
+ * @param properties in lower case and without separators
+ */
+record SettingNames(Set<String> variables, Set<String> properties) {
+    private static final String[] CODE = {":!.github", ":!*mvnw*", ":!*gradlew*", ":!*.sh", ":!*.md"};
+    private static final String[] CONFIGURATION = {"*application*.y*ml", "*bootstrap*.y*ml", "*application*.properties"
+    };
+    private static final String VARIABLE = "(env[.]|[$][{]|['\"])[A-Z][A-Z0-9_]+"
+            + "|([$][{]env[.]|(env|[eE]nvironmentVariable)[][().a-zA-Z =]*['\"])[a-zA-Z0-9_]+";
+
+    /** A name with several parts in quotes or a placeholder, or any name that is declared as a property or prefix. */
+    private static final String PROPERTY = "(([$][{]|['\"])[a-z][a-zA-Z0-9]*[.-]"
+            + "|((Property|Properties|ConfigMapping|@Value)[(]|prefix|PREFIX)[a-z =]*['\"][\\${]*)[a-zA-Z0-9._-]+";
+
+    private static final Pattern DECLARED = Pattern.compile("\"name\"\\s*:\\s*\"([^\"]+)");
+
+    static SettingNames of(WorkingCopy repository, Commit commit, List<Jar> libraries)
+            throws LaunchException, InterruptedException {
+        List<String> properties = new ArrayList<>(repository.search(commit.hash(), PROPERTY, CODE));
+        properties.addAll(repository.search(commit.hash(), "^[a-z][a-zA-Z0-9_-]*", CONFIGURATION));
+        libraries.stream().map(Jar::file).distinct().forEach(jar -> properties.addAll(declaredBy(jar)));
+        return new SettingNames(
+                repository.search(commit.hash(), VARIABLE, CODE).stream()
+                        .map(match -> match.replaceFirst("^.*\\W", ""))
+                        .collect(Collectors.toSet()),
+                properties.stream()
+                        .map(match -> match.replaceAll("^.*[^\\w.-]|[._-]", "").toLowerCase(Locale.ROOT))
+                        .collect(Collectors.toSet()));
+    }
+
+    private static List<String> declaredBy(Path library) {
+        try (ZipFile jar = new ZipFile(library.toFile())) {
+            ZipEntry entry = jar.getEntry("META-INF/spring-configuration-metadata.json");
+            String text =
+                    entry == null ? "" : new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
+            return DECLARED.matcher(text).results().map(name -> name.group(1)).toList();
+        } catch (IOException e) {
+            // a class path also has folders and native libraries
+            return List.of();
+        }
+    }
+
+    /** Whether the project has this variable's full name, or that of the property to which it binds. */
+    boolean spellsOut(String variable) {
+        return variables.contains(variable)
+                || properties.contains(variable.replace("_", "").toLowerCase(Locale.ROOT));
+    }
+
+    /** Whether the project may read this environment variable. */
+    boolean covers(String variable) {
+        StringBuilder start = new StringBuilder();
+        // Quarkus puts a profile first, as in _TEST_SHOP_PAGE_SIZE
+        for (String word :
+                variable.replaceFirst("^_[A-Z]+_", "").toLowerCase(Locale.ROOT).split("[._-]", -1)) {
+            if (!word.isEmpty() && properties.contains(start.append(word).toString())) {
+                return true;
+            }
+        }
+        // a name may be put together, as in "SHOP_" + key
+        return variables.contains(variable)
+                || variables.stream().anyMatch(name -> name.endsWith("_") && variable.startsWith(name));
+    }
+}

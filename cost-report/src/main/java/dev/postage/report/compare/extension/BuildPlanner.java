@@ -1,0 +1,124 @@
+package dev.postage.report.compare.extension;
+
+import static java.util.stream.Collectors.toCollection;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.maven.AbstractMavenLifecycleParticipant;
+import org.apache.maven.execution.BuildFailure;
+import org.apache.maven.execution.BuildSummary;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.project.MavenProject;
+
+/** Cuts a build down to the modules, phases and plugins that the tests need, and reports how each module ended. */
+public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
+    /** Plugins that check, format or sign, and make nothing that a test could use. */
+    private static final Pattern CHECKS =
+            Pattern.compile("maven-(checkstyle|pmd|enforcer|gpg|invoker)-plugin|apache-rat-plugin|forbiddenapis"
+                    + "|(spotless|spotbugs|findbugs|animal-sniffer|japicmp|revapi|modernizer|formatter|fmt|impsort|sortpom|spring-javaformat"
+                    + "|ktlint|detekt|qulice|duplicate-finder)-maven-plugin|(dependency-check|pitest)-maven");
+
+    /** These would compile everything once more when some modules are tested again. */
+    private static final Pattern COMPILERS = Pattern.compile("(kotlin|scala)-maven-plugin");
+
+    /** Marks the modules whose tests run. */
+    static final String TESTED = "postage.tested";
+
+    /** Maven creates it. */
+    public BuildPlanner() {}
+
+    @Override
+    public void afterProjectsRead(MavenSession session) {
+        Reactor reactor = new Reactor(session);
+        List<MavenProject> selected = reactor.matching(
+                module -> Exchange.setting("folder").stream().allMatch(Exchange.folderOf(module)::startsWith));
+        boolean scenarios = Exchange.isSet("scenarios")
+                && selected.stream().anyMatch(module -> new File(module.getBasedir(), "postage.yaml").isFile());
+        List<MavenProject> tested = tested(reactor, selected);
+        if (!Exchange.isSet("whole")) {
+            session.setProjects(reactor.neededFor(scenarios ? selected : tested));
+        }
+        session.getRequest().setGoals(goals(session.getGoals(), scenarios));
+        selected.forEach(module -> Exchange.report(module, "selected", ""));
+        tested.forEach(module -> module.setContextValue(TESTED, true));
+        for (MavenProject module : session.getProjects()) {
+            describe(module);
+            module.getBuildPlugins().stream()
+                    .filter(plugin -> isUnneeded(plugin, scenarios))
+                    .forEach(plugin -> plugin.setExecutions(new ArrayList<>()));
+        }
+    }
+
+    private static List<MavenProject> tested(Reactor reactor, List<MavenProject> selected) {
+        if (Exchange.isSet("modules")) {
+            return reactor.matching(module -> Exchange.setting("modules")
+                    .contains(Exchange.folderOf(module).toString()));
+        }
+        List<MavenProject> reached = reactor.reachedFrom(Exchange.setting("changed"));
+        List<MavenProject> tested = reactor.matching(module -> selected.contains(module) && reached.contains(module));
+        if (tested.isEmpty()) {
+            return selected;
+        }
+        selected.stream()
+                .filter(module ->
+                        !tested.contains(module) && !module.getPackaging().equals("pom"))
+                .forEach(module -> Exchange.report(module, "unreached", ""));
+        return tested;
+    }
+
+    /** A fresh checkout needs no cleaning, and neither side may end up in a repository. */
+    private static List<String> goals(List<String> given, boolean scenarios) {
+        String phase = scenarios || Exchange.isSet("whole") ? "package" : "test";
+        List<String> goals = given.stream()
+                .filter(goal -> !goal.equals("clean"))
+                .map(goal -> goal.replaceFirst("^(install|deploy)$", "verify").replaceFirst("^test$", phase))
+                .collect(toCollection(ArrayList::new));
+        if (goals.isEmpty()) {
+            goals.add(phase);
+        }
+        if (scenarios) {
+            // resolves the class path of a module that has no tests
+            goals.addAll(Exchange.setting("class-path-goal"));
+        }
+        return goals;
+    }
+
+    /** A scenario may run a distribution that contains the Javadoc. */
+    private static boolean isUnneeded(Plugin plugin, boolean scenarios) {
+        return CHECKS.matcher(plugin.getArtifactId()).matches()
+                || (Exchange.isSet("modules")
+                        && COMPILERS.matcher(plugin.getArtifactId()).matches())
+                || (!scenarios && plugin.getArtifactId().matches("maven-javadoc-plugin|dokka-maven-plugin"));
+    }
+
+    private static void describe(MavenProject module) {
+        Exchange.report(module, "output", module.getBuild().getDirectory());
+        Exchange.report(module, "tests", module.getBuild().getTestOutputDirectory());
+        module.getDependencies().forEach(dependency -> Exchange.report(module, "declared", dependency.getArtifactId()));
+    }
+
+    @Override
+    public void afterSessionEnd(MavenSession session) {
+        for (MavenProject module : session.getProjects()) {
+            new ModuleReporter(module).reportModel();
+            BuildSummary summary = session.getResult().getBuildSummary(module);
+            if (summary instanceof BuildFailure) {
+                String reason =
+                        String.valueOf(((BuildFailure) summary).getCause().getMessage());
+                Exchange.report(
+                        module,
+                        reason.matches("(?s)[^\n]*:maven-(surefire|failsafe)-plugin:.*") ? "crashed" : "broken",
+                        reason);
+            } else if (summary == null) {
+                Exchange.report(module, "broken", "");
+            }
+            if (module.getPlugin("org.apache.maven.plugins:maven-failsafe-plugin") != null
+                    && session.getGoals().stream().noneMatch(goal -> goal.matches(".*(verify|integration-test).*"))) {
+                Exchange.report(module, "other-tests", "verify");
+            }
+        }
+    }
+}

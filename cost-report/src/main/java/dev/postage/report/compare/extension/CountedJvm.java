@@ -1,0 +1,124 @@
+package dev.postage.report.compare.extension;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.maven.project.MavenProject;
+import org.apache.maven.toolchain.Toolchain;
+
+/** The JVM in which one execution of Surefire or Failsafe runs its tests with the agent. */
+final class CountedJvm {
+    /** The version of the JaCoCo agent that a module's tests do without. */
+    static final String JACOCO_VERSION = "postage.jacoco";
+
+    private static final int OLDEST_JAVA = 17;
+    private static final String MAVENS_JAVA =
+            Paths.get(System.getProperty("java.home"), "bin", "java").toString();
+    private static final Pattern VERSION = Pattern.compile("version \"(?:1\\.)?(\\d+)");
+
+    /** The counts are written at exit, and Surefire kills a JVM that takes 30 seconds to end. */
+    private static final int EXIT_TIMEOUT_SECONDS = 300;
+
+    /** As for the timeouts of single tests. */
+    private static final int TIMEOUT_FACTOR = 30;
+
+    private final MavenProject module;
+    private final Parameters parameters;
+
+    CountedJvm(MavenProject module, Parameters parameters) {
+        this.module = module;
+        this.parameters = parameters;
+    }
+
+    void attachAgent() throws ReflectiveOperationException {
+        fork();
+        Path counts = Exchange.scratch(module, "counts");
+        Exchange.report(module, "counts", counts);
+        List<String> defaults = new ArrayList<>(Exchange.setting("default-options"));
+        defaults.addAll(chooseJava());
+        if (String.valueOf(module.getContextValue(JACOCO_VERSION))
+                .matches(Exchange.setting("old-jacoco").get(0))) {
+            defaults.addAll(Exchange.setting("old-jacoco-options"));
+        }
+        String agent = Exchange.setting("agent")
+                .get(0)
+                .replace("{counts}", counts.toString().replace(",", ",,"));
+        parameters.set("argLine", String.join(" ", defaults) + " " + parameters.get("argLine") + " \"" + agent + '"');
+        if (parameters.get("runOrder").matches("(?i)random|hourly")) {
+            parameters.set("runOrder", "alphabetical");
+        }
+    }
+
+    private void fork() throws ReflectiveOperationException {
+        if (parameters.get("forkCount").equals("0")
+                || parameters.get("forkMode").matches("never|none")) {
+            parameters.set("forkCount", "1");
+            parameters.set("forkMode", "once");
+            Exchange.report(module, "forked", "");
+        }
+        parameters.set("forkedProcessExitTimeoutInSeconds", EXIT_TIMEOUT_SECONDS);
+        String timeout = parameters.get("forkedProcessTimeoutInSeconds");
+        if (timeout.matches("\\d{1,6}")) {
+            parameters.set("forkedProcessTimeoutInSeconds", Integer.parseInt(timeout) * TIMEOUT_FACTOR);
+        }
+    }
+
+    /** Replaces a JDK that is older than the agent or the other side needs, and returns the options that make up for that. */
+    private List<String> chooseJava() throws ReflectiveOperationException {
+        Optional<String> java = configuredJava();
+        int own = versionOf(java);
+        int version = own;
+        if (own < OLDEST_JAVA) {
+            Exchange.report(module, "old-java", own);
+            java = Optional.of(Exchange.setting("java").get(0));
+            version = versionOf(java);
+        }
+        Optional<String[]> newest = Exchange.row("newest-java", module);
+        if (newest.isPresent() && version < Integer.parseInt(newest.get()[0])) {
+            version = Integer.parseInt(newest.get()[0]);
+            java = Optional.of(newest.get()[1]);
+            Exchange.report(module, "newer-java", version);
+        }
+        if (version != own) {
+            parameters.set("jvm", java.get());
+        }
+        Exchange.report(module, "java", version, java.orElse(MAVENS_JAVA));
+        return own < OLDEST_JAVA ? Exchange.setting("old-java-options") : new ArrayList<>();
+    }
+
+    /** Empty for Maven's own. */
+    private Optional<String> configuredJava() throws ReflectiveOperationException {
+        return parameters.get("jvm").isEmpty()
+                ? parameters.call("getToolchain").map(toolchain -> ((Toolchain) toolchain).findTool("java"))
+                : Optional.of(parameters.get("jvm"));
+    }
+
+    private static int versionOf(Optional<String> java) {
+        Matcher version = VERSION.matcher(
+                java.map(CountedJvm::printedVersion).orElse("version \"" + System.getProperty("java.version")));
+        return version.find() ? Integer.parseInt(version.group(1)) : OLDEST_JAVA;
+    }
+
+    /** Not every JDK has a {@code release} file. Empty if it cannot be started, which Surefire goes on to report. */
+    private static String printedVersion(String java) {
+        try (BufferedReader output = new BufferedReader(new InputStreamReader(
+                new ProcessBuilder(java, "-version")
+                        .redirectErrorStream(true)
+                        .start()
+                        .getInputStream(),
+                StandardCharsets.UTF_8))) {
+            return output.lines().collect(Collectors.joining("\n"));
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.postage.report.compare.extension;
+
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The parameters of a mojo, after Maven has evaluated them. Unlike a property on the command line, a value that is set here also
+ * overrides the POM. Parameters that this version of the plugin lacks are ignored.
+ */
+final class Parameters {
+    private final Object mojo;
+
+    Parameters(Object mojo) {
+        this.mojo = mojo;
+    }
+
+    /** Empty if it has no value. */
+    String get(String name) throws ReflectiveOperationException {
+        Optional<Field> field = member(name, Class::getDeclaredFields);
+        Object value = field.isPresent() ? field.get().get(mojo) : null;
+        return value == null ? "" : value.toString();
+    }
+
+    void set(String name, Object value) throws ReflectiveOperationException {
+        Optional<Field> field = member(name, Class::getDeclaredFields);
+        if (field.isPresent()) {
+            field.get().set(mojo, value);
+        }
+    }
+
+    /** The result of a method without arguments. */
+    Optional<Object> call(String name) throws ReflectiveOperationException {
+        Optional<Method> method = member(name, Class::getDeclaredMethods);
+        return method.isPresent() ? Optional.ofNullable(method.get().invoke(mojo)) : Optional.empty();
+    }
+
+    private <M extends AccessibleObject & Member> Optional<M> member(String name, Function<Class<?>, M[]> declared) {
+        for (Class<?> type = mojo.getClass(); type != null; type = type.getSuperclass()) {
+            for (M member : declared.apply(type)) {
+                if (member.getName().equals(name)) {
+                    member.setAccessible(true);
+                    return Optional.of(member);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,155 @@
+package dev.postage.report.compare.git;
+
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Runs Git in a folder.
+ *
+ * @param variables added to its environment, which inherits no {@link #LOCAL_VARIABLE}
+ * @param settings each as {@code NAME=VALUE}
+ */
+public record Git(Path directory, Map<String, String> variables, List<String> settings, Cleanup cleanup) {
+    static final int SHA_1_DIGITS = 40;
+
+    /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
+    private static final List<String> SETTINGS = List.of(
+            "core.hooksPath=/dev/null",
+            "core.fsmonitor=",
+            "user.name=Postage",
+            "user.email=postage@localhost",
+            "submodule.recurse=false");
+
+    /** The variables that tie Git to one repository or command. Git sets them for its hooks, aliases and rebases. */
+    public static final Pattern LOCAL_VARIABLE = Pattern.compile(
+            "GIT_(DIR|COMMON_DIR|(IMPLICIT_)?WORK_TREE|NAMESPACE"
+                    + "|(INDEX|GRAFT|SHALLOW)_FILE|OBJECT_DIRECTORY|ALTERNATE_OBJECT_DIRECTORIES|QUARANTINE_PATH"
+                    + "|CONFIG(_PARAMETERS|_COUNT)?|NO_REPLACE_OBJECTS|REPLACE_REF_BASE|(INTERNAL_SUPER_)?PREFIX|.*_PATHSPECS)");
+
+    /** A submodule in the output of {@code ls-files --stage -z}. */
+    private static final Pattern GITLINK = Pattern.compile("(?:^|\0)160000 ([0-9a-f]+) \\d\t([^\0]+)");
+
+    /** A file in the output of {@code ls-files --others -t -z}, which may follow a warning. */
+    private static final Pattern UNTRACKED = Pattern.compile("(?:^|[\0\n])[?] ([^\0]+)");
+
+    /** A file in the output of {@code config --show-origin -z}. */
+    private static final Pattern ORIGIN = Pattern.compile("(?:^|[\0\n])file:([^\0]+)");
+
+    Git(Path directory, Cleanup cleanup) {
+        this(directory, Map.of(), SETTINGS, cleanup);
+    }
+
+    Git with(String variable, String value) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put(variable, value);
+        return new Git(directory, all, settings, cleanup);
+    }
+
+    Git in(Path folder) {
+        return new Git(folder, variables, settings, cleanup);
+    }
+
+    Git configured(List<String> more) {
+        return new Git(
+                directory,
+                variables,
+                Stream.concat(settings.stream(), more.stream()).toList(),
+                cleanup);
+    }
+
+    /** A copy that has this process's value of a variable, if it is set. */
+    Git inheriting(String variable) {
+        String value = System.getenv(variable);
+        return value == null ? this : with(variable, value);
+    }
+
+    /** The hash of the commit that a revision names; empty if the repository lacks it. */
+    Optional<String> commit(String revision) throws LaunchException, InterruptedException {
+        return hash("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+    }
+
+    /** The hash that a command prints; empty if it fails. */
+    Optional<String> hash(String... words) throws LaunchException, InterruptedException {
+        ExternalTool.Result result = run(words);
+        return result.exitCode() == 0 ? hashIn(result.text()) : Optional.empty();
+    }
+
+    /** Runs a command that prints a hash. */
+    String created(String... words) throws LaunchException, InterruptedException {
+        String text = required(words);
+        return hashIn(text).orElseThrow(() -> new LaunchException("git " + words[0] + " printed no hash: " + text));
+    }
+
+    /** Warnings may surround it. */
+    private static Optional<String> hashIn(String text) {
+        return text.lines().filter(line -> line.matches("[0-9a-f]{40,64}")).findFirst();
+    }
+
+    /** The commits of the submodules in the index, by their paths. */
+    Map<String, String> submodules() throws LaunchException, InterruptedException {
+        Map<String, String> commits = new LinkedHashMap<>();
+        GITLINK.matcher(required("ls-files", "--stage", "-z"))
+                .results()
+                .forEach(link -> commits.put(link.group(2), link.group(1)));
+        return commits;
+    }
+
+    /** The files that are not in the index. A nested repository is one path, which ends with a slash. */
+    List<String> untracked(String... arguments) throws LaunchException, InterruptedException {
+        String text = required(words("ls-files --others -t -z", List.of(arguments)));
+        return UNTRACKED.matcher(text).results().map(file -> file.group(1)).toList();
+    }
+
+    /** The files that its settings come from, in the order in which it opens them. No value is printed. */
+    List<Path> configurationFiles() throws LaunchException, InterruptedException {
+        return ORIGIN.matcher(required("config", "--list", "--name-only", "--show-origin", "-z"))
+                .results()
+                .map(origin -> directory.resolve(origin.group(1)))
+                .distinct()
+                .toList();
+    }
+
+    /** The words of a command, followed by arguments that may contain spaces. */
+    static String[] words(String command, List<String> arguments) {
+        return Stream.concat(Stream.of(command.split(" ", -1)), arguments.stream())
+                .toArray(String[]::new);
+    }
+
+    /**
+     * What a command prints.
+     *
+     * @throws LaunchException if it fails
+     */
+    String required(String... words) throws LaunchException, InterruptedException {
+        ExternalTool.Result result = run(words);
+        if (result.exitCode() != 0) {
+            String reason = result.text()
+                    .lines()
+                    .filter(line -> line.matches("(fatal|error): .*"))
+                    .findFirst()
+                    .orElseGet(result::summary);
+            throw new LaunchException("git " + words[0] + " failed in " + directory + ": " + reason);
+        }
+        return result.text().strip();
+    }
+
+    ExternalTool.Result run(String... words) throws LaunchException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("git"));
+        settings.forEach(setting -> command.addAll(List.of("-c", setting)));
+        command.addAll(List.of(words));
+        // build servers pass safe.directory and credentials this way
+        Git complete = inheriting("GIT_CONFIG_COUNT").inheriting("GIT_CONFIG_PARAMETERS");
+        return new ExternalTool(directory, complete.variables, "git cannot be started: put it on the PATH")
+                .run(command, cleanup);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.postage.report.compare.git;
+
+import dev.postage.report.compare.git.History.MergeBase;
+import dev.postage.report.launch.LaunchException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Chooses the commit at which a change starts.
+ *
+ * @param revision the branch, tag or commit that the user named
+ */
+record MergeBaseChoice(Optional<String> revision, BuildEvent event) implements BaseChoice {
+
+    @Override
+    public Base choose(WorkingCopy repository, String snapshot) throws LaunchException, InterruptedException {
+        History history = repository.history(snapshot);
+        Optional<PullRequest> request = event.pullRequest()
+                .filter(pull -> revision.map(pull.target()::equals).orElse(true));
+        MergeBase base;
+        if (request.isPresent()) {
+            base = history.mergeBase(request.get());
+        } else if (revision.isPresent()) {
+            base = history.mergeBase(revision.get());
+        } else {
+            base = history.defaultMergeBase(event.defaultBranch());
+            // other branches are checked as a whole, or a second push would hide the first one's regression
+            if (event.beforePush().isPresent() && !history.hasCommitsBeyond(base.hash())) {
+                return beforePush(history, event.beforePush().get(), base);
+            }
+        }
+        requireChange(event, revision.orElse(""), base.hash(), repository, snapshot);
+        String note = "There is no change to check, because " + base.branch()
+                + " already has everything in the working tree. To check the last commit, run: postage compare HEAD~";
+        return described(base, repository.changedFiles(base.hash(), snapshot).isEmpty() ? List.of(note) : List.of());
+    }
+
+    /** Keeps a pull request from passing because it was compared with itself. */
+    static void requireChange(BuildEvent event, String revision, String base, WorkingCopy repository, String snapshot)
+            throws LaunchException, InterruptedException {
+        Optional<PullRequest> request = event.pullRequest();
+        // a job's stray files are no change to the target, but 'compare HEAD' asks for just such files
+        boolean namesTarget = request.filter(pull -> ("/" + revision).endsWith("/" + pull.target()))
+                .isPresent();
+        if (namesTarget
+                ? !repository.history(snapshot).hasCommitsBeyond(base)
+                : request.isPresent() && base.equals(snapshot)) {
+            throw new LaunchException("there is no change to check in this pull request, because the base that you"
+                    + " named is the commit being built. Run 'postage compare' without a base, to take it from the"
+                    + " build server");
+        }
+    }
+
+    private static Base beforePush(History history, String before, MergeBase tip)
+            throws LaunchException, InterruptedException {
+        Optional<String> shared = history.findMergeBase(before);
+        if (shared.isEmpty()) {
+            String note = "This push was not checked, because the clone lacks the history of " + abbreviated(before)
+                    + ", the commit before it. The clone is too shallow, or the push was forced.";
+            return described(tip, List.of(note));
+        }
+        String name = abbreviated(shared.get());
+        return shared.get().equals(tip.hash())
+                ? described(tip, List.of("There are no new commits to check on " + tip.branch() + "."))
+                : new Base(name, shared.get(), name + ", the commit before this push", List.of());
+    }
+
+    private static Base described(MergeBase base, List<String> notes) {
+        String name = abbreviated(base.hash());
+        return new Base(
+                base.isTip() ? base.branch() : name,
+                base.hash(),
+                name + ", its merge base with " + base.branch(),
+                notes);
+    }
+
+    private static String abbreviated(String hash) {
+        return hash.substring(0, Math.min(8, hash.length()));
+    }
+}

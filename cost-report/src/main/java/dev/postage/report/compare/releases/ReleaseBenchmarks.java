@@ -1,0 +1,76 @@
+package dev.postage.report.compare.releases;
+
+import dev.postage.report.compare.libraries.ChangedPackages;
+import dev.postage.report.compare.sides.BenchmarkComparison;
+import dev.postage.report.compare.sides.SideMeter;
+import dev.postage.report.compare.libraries.JarChanges;
+import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.config.selection.Benchmarks;
+import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
+import dev.postage.report.launch.BenchmarkCase;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Compares JMH benchmarks between two releases of a library.
+ *
+ * @param releases has a program that starts JMH
+ * @param ownLength whether each case gets its own N, rather than the user's
+ */
+public record ReleaseBenchmarks(ReleaseMeasurements releases, SideMeter meter, boolean ownLength) {
+
+    /**
+     * Measures all cases with both releases.
+     *
+     * @param limits on the later release, in addition to the default limits
+     * @throws LaunchException if a release cannot be downloaded, or no case can be measured
+     */
+    public ReportDocument compare(String before, String after, List<ScopedLimit> limits)
+            throws LaunchException, IOException, InterruptedException {
+        List<Jar> oldJars = releases.jars(before);
+        List<Jar> newJars = releases.jars(after);
+        ScenarioSelection old = cases(before);
+        ScenarioSelection present = cases(after);
+        BenchmarkComparison comparison = new BenchmarkComparison(
+                meter, present.configuration(), side(before, old), side(after, present), limits);
+        List<ScenarioResult> results = new ArrayList<>(comparison.results(ChangedPackages.between(oldJars, newJars)));
+        if (results.isEmpty()) {
+            throw new LaunchException("nothing was measured. " + String.join(" ", comparison.notes()));
+        }
+        results.addAll(new Judge(Optional.empty(), limits).unmatchedLimits(present.names()));
+        JarChanges changes = new JarChanges(oldJars, newJars);
+        List<String> named = List.of(oldJars.get(0).artifact(), newJars.get(0).artifact());
+        List<String> notes = Stream.concat(changes.notes().stream(), comparison.notes().stream())
+                .toList();
+        return new Account(ReportDocument.of(new Report(results, false))
+                        .of(new Upgrade(changes.list(named::contains), notes)))
+                .settled(false);
+    }
+
+    private ScenarioSelection cases(String version) throws LaunchException, InterruptedException {
+        List<ScenarioPlan> cases =
+                Benchmarks.cases(releases.plan(version), meter.session().console());
+        return Benchmarks.selection(
+                ownLength
+                        ? cases
+                        : cases.stream().map(BenchmarkCase::asRequested).toList(),
+                Expectation.OPEN);
+    }
+
+    private BenchmarkComparison.Side side(String version, ScenarioSelection cases) {
+        return new BenchmarkComparison.Side(version, cases.scenarios(), () -> releases.prepare(version));
+    }
+}

@@ -1,0 +1,96 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.ScopedLimit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the ordinary tests of a project cost at one commit.
+ *
+ * @param suites by the name of the module; without the modules in which no test ran
+ * @param outcomes of the first run with the agent
+ * @param excused the tests that failed in that run, but passed without the agent
+ * @param recounted those of them that then passed with the agent and longer timeouts; their costs are from that run
+ * @param classes the main code of each module, including those without tests
+ * @param troubles the modules whose tests could not be counted
+ * @param build the first run
+ */
+public record CountedSuites(
+        Map<String, SuiteCost> suites,
+        TestOutcomes outcomes,
+        List<ReportedTest> excused,
+        List<ReportedTest> recounted,
+        Map<String, List<CompiledClass>> classes,
+        Map<String, Trouble> troubles,
+        BuildResult build) {
+
+    /** The tests that fail without the agent too. */
+    List<ReportedTest> failing() {
+        return failedExcept(excused);
+    }
+
+    /** The tests that were counted only up to a failure. */
+    List<ReportedTest> unfinished() {
+        return failedExcept(recounted);
+    }
+
+    private List<ReportedTest> failedExcept(List<ReportedTest> others) {
+        return outcomes.failures().keySet().stream()
+                .filter(test -> !others.contains(test))
+                .toList();
+    }
+
+    /** The costs of a module without its unfinished tests; empty if no test ran in it. */
+    Optional<SuiteCost> finished(String module) {
+        List<ReportedTest> unfinished = unfinished();
+        return Optional.ofNullable(suites.get(module))
+                .map(suite -> suite.withTests(suite.tests().stream()
+                        .filter(row -> unfinished.stream().noneMatch(test -> test.isRunOf(module, row.method())))
+                        .toList()));
+    }
+
+    /** The modules that fail without the agent too, and did not at the base. */
+    List<String> newlyBroken(SavedSuites base) {
+        return troubles.keySet().stream()
+                .filter(module -> troubles.get(module).fails())
+                .filter(module -> !base.troubles().containsKey(module)
+                        || !base.troubles().get(module).fails())
+                .toList();
+    }
+
+    /**
+     * Those of the user's limits that apply to no test.
+     *
+     * @throws LimitException if one is malformed
+     */
+    public List<String> unmatched(List<String> limits) throws LimitException {
+        List<String> names = suites.values().stream()
+                .flatMap(suite -> suite.tests().stream())
+                .flatMap(test -> test.names().stream())
+                .toList();
+        List<String> unmatched = new ArrayList<>();
+        for (String limit : limits) {
+            if (ScopedLimit.parse(limit).fitsNone(names)) {
+                unmatched.add(limit);
+            }
+        }
+        return unmatched;
+    }
+
+    /** The modules that have no counts, or none from one of their test JVMs. */
+    public List<String> lackingCounts() {
+        return Stream.concat(
+                        troubles.keySet().stream(),
+                        suites.keySet().stream()
+                                .filter(module ->
+                                        !suites.get(module).unfinishedFiles().isEmpty()))
+                .toList();
+    }
+}

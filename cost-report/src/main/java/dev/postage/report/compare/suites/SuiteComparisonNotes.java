@@ -1,0 +1,114 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.document.text.PlainText;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Says what a comparison of two commits' tests could not compare, or only in part.
+ *
+ * @param base the name of the earlier commit
+ * @param countedBase empty if its counts came from the cache
+ */
+public record SuiteComparisonNotes(String base, SavedSuites before, Optional<CountedSuites> countedBase, CountedSuites now) {
+    private static final int MAX_NAMED = 3;
+    private static final int MAX_MESSAGE = 200;
+
+    /** The most important sentence comes first. */
+    public List<String> sentences() {
+        Set<String> modulesBefore = before.baselines().keySet();
+        Set<String> modulesNow = now.suites().keySet();
+        List<ReportedTest> cutShort = Stream.concat(
+                        except(now.unfinished(), now.failing()), except(before.unfinished(), before.failing()))
+                .toList();
+        return Stream.of(
+                        troubles(),
+                        firstFailure(),
+                        tests(
+                                        "Failed with the agent but passed without it, so the full cost was NOT CHECKED",
+                                        cutShort.stream())
+                                .map(sentence -> sentence + reason(cutShort.get(0))),
+                        troubleshooting(),
+                        tests(
+                                "Timed out only with the agent, and counted again with a longer timeout",
+                                except(now.recounted(), cutShort)),
+                        modules(
+                                "Not compared, because no tests ran at " + base + " in",
+                                except(modulesNow, modulesBefore)
+                                        .filter(module -> !before.troubles().containsKey(module))),
+                        modules(
+                                "No tests run any more in",
+                                except(modulesBefore, modulesNow)
+                                        .filter(module -> !now.troubles().containsKey(module))),
+                        tests("Tests that fail at " + base + " were NOT CHECKED", before.failing().stream()),
+                        modules("Skipped the modules that the change cannot reach:", now.build().unreached().stream()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    public static Optional<String> outsideTheBuild(List<String> folders) {
+        return sentence(
+                "Changed, but outside this build, so their own tests were NOT CHECKED:", "folder", folders.stream());
+    }
+
+    /** One failure often takes other modules with it, so only the first is explained. */
+    private Optional<String> troubles() {
+        Map<String, String> all = new LinkedHashMap<>();
+        now.troubles().forEach((module, trouble) -> all.put(module, trouble.describe(module, "the working tree")));
+        before.troubles().forEach((module, trouble) -> all.putIfAbsent(module, trouble.describe(module, base)));
+        now.newlyBroken(before).forEach(all::remove);
+        return all.values().stream()
+                .findFirst()
+                .map(first -> "NOT CHECKED: " + first + "."
+                        + modules(" Also not checked:", all.keySet().stream().skip(1))
+                                .orElse(""));
+    }
+
+    /** A test that fails on both sides may pass in the user's own folder. */
+    private Optional<String> firstFailure() {
+        return now.failing().stream()
+                .filter(before.failing()::contains)
+                .findFirst()
+                .map(test -> test.label() + " fails on both sides: " + message(test) + ".");
+    }
+
+    private String reason(ReportedTest test) {
+        return now.outcomes().failures().containsKey(test)
+                ? " " + test.label() + " failed with " + message(test) + "."
+                : "";
+    }
+
+    private String message(ReportedTest test) {
+        return PlainText.shortened(now.outcomes().failures().get(test), MAX_MESSAGE);
+    }
+
+    private Optional<String> troubleshooting() {
+        return Stream.concat(Stream.of(now), countedBase.stream())
+                .filter(side -> !side.troubles().isEmpty() || !side.unfinished().isEmpty())
+                .findFirst()
+                .map(side -> side.build().troubleshooting());
+    }
+
+    private static <T> Stream<T> except(Collection<T> all, Collection<T> others) {
+        return all.stream().filter(each -> !others.contains(each));
+    }
+
+    private static Optional<String> tests(String start, Stream<ReportedTest> tests) {
+        return sentence(start + ":", "test", tests.map(ReportedTest::label));
+    }
+
+    private static Optional<String> modules(String start, Stream<String> modules) {
+        return sentence(start, "module", modules.map(module -> module.isEmpty() ? "the root project" : module));
+    }
+
+    private static Optional<String> sentence(String start, String noun, Stream<String> names) {
+        return Optional.of(names.distinct().sorted().toList())
+                .filter(all -> !all.isEmpty())
+                .map(all -> start + " " + PlainText.abridged(all, "; ", MAX_NAMED, noun) + ".");
+    }
+}

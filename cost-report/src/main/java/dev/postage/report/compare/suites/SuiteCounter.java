@@ -1,0 +1,138 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.builds.SuiteAgent;
+import dev.postage.report.compare.builds.TestSelection;
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.launch.AgentJar;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.measure.suite.BuildFolders;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Counts the ordinary tests of a commit. The agent slows tests down, so those that fail run again without it. If that clears a
+ * timeout, the test is counted once more with a longer one, because a count that was cut short could hide a regression.
+ *
+ * @param classCache the folder of instrumented classes
+ */
+public record SuiteCounter(Checkout checkout, Commit commit, Path classCache) {
+
+    private record Run(TestOutcomes outcomes, Map<String, Path> counts) {}
+
+    /**
+     * Builds the commit if necessary, and runs its tests.
+     *
+     * @param modules the folders of those to test; empty for all that the change can reach
+     * @throws LaunchException if a module could not be counted, and no other has any tests
+     */
+    public CountedSuites count(List<Path> modules) throws LaunchException, IOException, InterruptedException {
+        BuildResult first =
+                checkout.run("building and testing", commit, TestSelection.ordinary(modules, Set.of(), agent(false)));
+        TestOutcomes outcomes = TestOutcomes.of(first);
+        Set<ReportedTest> failed = outcomes.failures().keySet();
+        TestOutcomes plain = again("checking the failed tests of", first, failed, Optional.empty())
+                .outcomes();
+        List<ReportedTest> excused = failed.stream().filter(plain::passes).toList();
+        List<ReportedTest> slow = outcomes.timedOut().stream()
+                .filter(excused::contains)
+                // a test that really hangs would get the longer timeout too
+                .filter(test -> plain.timedOut().stream().noneMatch(test::isInClassOf))
+                .toList();
+        Run patient = again("counting the slow tests of", first, slow, agent(true));
+        List<ReportedTest> recounted =
+                slow.stream().filter(patient.outcomes()::passes).toList();
+        Map<String, Trouble> troubles = breakdowns(first);
+        Map<String, SuiteCost> suites = new LinkedHashMap<>();
+        for (BuiltModule module : first.finished()) {
+            try {
+                read(module, first, patient, recounted)
+                        .ifPresentOrElse(
+                                suite -> suites.put(module.name(), suite),
+                                () -> outcomes.whyUncounted(module.name())
+                                        .ifPresent(why -> troubles.put(module.name(), new Trouble(why, false))));
+            } catch (IOException e) {
+                troubles.put(module.name(), new Trouble("has counts that cannot be used: " + e.getMessage(), false));
+            }
+        }
+        if (suites.isEmpty() && !troubles.isEmpty()) {
+            String module = troubles.keySet().iterator().next();
+            throw checkout.failure(troubles.get(module).describe(module, commit.name()), first);
+        }
+        return new CountedSuites(suites, outcomes, excused, recounted, mainCode(first), troubles, first);
+    }
+
+    private Optional<SuiteAgent> agent(boolean longTimeouts) throws LaunchException {
+        return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, longTimeouts));
+    }
+
+    private Run again(String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
+            throws LaunchException, IOException, InterruptedException {
+        if (tests.isEmpty()) {
+            return new Run(new TestOutcomes(Set.of(), Set.of(), Map.of()), Map.of());
+        }
+        List<Path> modules =
+                first.folders(tests.stream().map(ReportedTest::module).toList());
+        BuildResult result =
+                checkout.run(step, commit, TestSelection.ordinary(modules, ReportedTest.classesOf(tests), agent));
+        return new Run(TestOutcomes.of(result), result.counts());
+    }
+
+    /** A module whose test JVM broke down runs again without the agent, to see whose fault that is. */
+    private Map<String, Trouble> breakdowns(BuildResult first)
+            throws LaunchException, IOException, InterruptedException {
+        List<Path> crashed = first.folders(first.failures().keySet().stream()
+                .filter(module -> first.failures().get(module).inTests())
+                .toList());
+        Map<String, BuildResult.Failure> plain = crashed.isEmpty()
+                ? Map.of()
+                : checkout.run(
+                                "checking the failed tests of",
+                                commit,
+                                TestSelection.ordinary(crashed, Set.of(), Optional.empty()))
+                        .failures();
+        Map<String, Trouble> troubles = new LinkedHashMap<>();
+        first.failures()
+                .forEach((module, failure) -> troubles.put(module, Trouble.of(failure, plain.containsKey(module))));
+        return troubles;
+    }
+
+    private static Optional<SuiteCost> read(
+            BuiltModule module, BuildResult first, Run patient, List<ReportedTest> recounted) throws IOException {
+        String name = module.name();
+        if (!first.counts().containsKey(name)) {
+            return Optional.empty();
+        }
+        return patient.counts().containsKey(name)
+                        && recounted.stream().anyMatch(test -> test.module().equals(name))
+                ? ModuleCounts.read(
+                        folders(module),
+                        first.counts().get(name),
+                        patient.counts().get(name),
+                        row -> recounted.stream().anyMatch(test -> test.isRunOf(name, row)))
+                : ModuleCounts.read(folders(module), first.counts().get(name));
+    }
+
+    private static Map<String, List<CompiledClass>> mainCode(BuildResult result) throws IOException {
+        Map<String, List<CompiledClass>> classes = new TreeMap<>();
+        for (BuiltModule module : result.modules()) {
+            classes.put(module.name(), folders(module).classes(false));
+        }
+        return classes;
+    }
+
+    private static BuildFolders folders(BuiltModule module) {
+        return new BuildFolders(module.folder(), module.output(), module.layout());
+    }
+}

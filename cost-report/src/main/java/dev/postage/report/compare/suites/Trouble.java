@@ -1,0 +1,27 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.compare.builds.BuildResult;
+
+/**
+ * Why the tests of a module cannot be compared.
+ *
+ * @param problem continues a sentence that starts with the module, such as "does not build: ..."
+ * @param fails whether the build fails without the agent too
+ */
+record Trouble(String problem, boolean fails) {
+
+    /** @param withoutAgent whether a test JVM also breaks down when it is not counted */
+    static Trouble of(BuildResult.Failure failure, boolean withoutAgent) {
+        if (!failure.inTests()) {
+            return new Trouble("does not build: " + failure.reason(), true);
+        }
+        return new Trouble(
+                "has tests that " + (withoutAgent ? "do not finish: " : "finish only without the agent: ")
+                        + failure.reason(),
+                withoutAgent);
+    }
+
+    String describe(String module, String commit) {
+        return (module.isEmpty() ? "" : "the module " + module + " of ") + commit + " " + problem;
+    }
+}

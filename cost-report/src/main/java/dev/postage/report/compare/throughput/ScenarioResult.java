@@ -1,0 +1,28 @@
+package dev.postage.report.compare.throughput;
+
+import java.util.List;
+
+/**
+ * Loops that were compared.
+ *
+ * @param name of the scenario
+ * @param queue its kind of queue
+ * @param bodyBytes size of each message's body
+ * @param limit the bottleneck of the first loop
+ * @param comparisons of the loops
+ * @param loops starting with the loop that uses the bare client library
+ */
+public record ScenarioResult(
+        String name, String queue, int bodyBytes, Limit limit, List<Comparison> comparisons, List<LoopResult> loops) {
+
+    public ScenarioResult {
+        comparisons = List.copyOf(comparisons);
+        loops = List.copyOf(loops);
+    }
+
+    /** The fraction of the messages that were published while the first loop ran, 0 to 1. The rest were queued beforehand. */
+    public double publishedDuringRun() {
+        return Figures.median(
+                loops.get(0).samples(), sample -> (double) sample.fedMessages() / (sample.messages() + 1));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.postage.report.compare.tools;
+
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs a JDK's {@code javac}.
+ *
+ * @param home folder of the JDK
+ * @param directory the base of relative source paths
+ */
+public record Compiler(Path home, Path directory) {
+
+    /**
+     * Compiles Java sources into a folder.
+     *
+     * @param sources files, and folders to search recursively
+     * @param classPath files and folders
+     * @param release the release that the sources are compiled against, for error messages
+     * @throws LaunchException when a source is missing, or does not compile
+     */
+    public void compile(List<String> sources, List<String> classPath, Path classes, String release, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
+        Path javac = home.resolve("bin").resolve("javac");
+        List<String> command = new ArrayList<>(List.of(
+                javac.toString(),
+                // javac ends before the optimising compiler pays off
+                "-J-XX:TieredStopAtLevel=1",
+                "-nowarn",
+                "-encoding",
+                "UTF-8",
+                "-d",
+                classes.toString(),
+                "-cp",
+                String.join(File.pathSeparator, classPath)));
+        command.addAll(files(sources));
+        ExternalTool.Result result = new ExternalTool(
+                        directory, Map.of(), home + " has no javac. Name a JDK with --java")
+                .run(command, cleanup);
+        if (result.exitCode() != 0) {
+            throw new LaunchException("the sources do not compile against " + release + ": "
+                    + result.text()
+                            .lines()
+                            .filter(line -> line.contains("error: "))
+                            .findFirst()
+                            .orElse(result.text().strip()));
+        }
+    }
+
+    private List<String> files(List<String> sources) throws LaunchException {
+        List<String> files = new ArrayList<>();
+        for (String source : sources) {
+            Path place = directory.resolve(source);
+            if (!Files.exists(place)) {
+                throw new LaunchException(
+                        "--sources " + source + " does not exist. Name a Java file or a folder of them");
+            }
+            try {
+                (Files.isDirectory(place) ? FileTree.files(place, "*.java") : List.of(place))
+                        .forEach(file -> files.add(file.toString()));
+            } catch (IOException e) {
+                throw new LaunchException("--sources " + source + " cannot be read: " + e.getMessage());
+            }
+        }
+        if (files.isEmpty()) {
+            throw new LaunchException("there is no Java file in " + String.join(", ", sources)
+                    + ". Point --sources to the program's source files");
+        }
+        return files;
+    }
+}

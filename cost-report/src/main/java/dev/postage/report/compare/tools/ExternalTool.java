@@ -1,0 +1,83 @@
+package dev.postage.report.compare.tools;
+
+import dev.postage.report.compare.git.Git;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Secrets;
+import dev.postage.report.launch.process.WindowsArguments;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Runs one of the user's own tools, such as Maven, Gradle, Git, javac or a shell.
+ *
+ * @param directory where it runs
+ * @param variables added to the environment that it inherits
+ * @param missing the error message if it cannot be started
+ */
+public record ExternalTool(Path directory, Map<String, String> variables, String missing) {
+
+    public ExternalTool {
+        variables = Map.copyOf(variables);
+    }
+
+    /**
+     * The exit code and output of a tool.
+     *
+     * @param exitCode 0 on success
+     * @param text standard output and standard error together
+     */
+    public record Result(int exitCode, String text) {
+        private static final int SUMMARY_LINES = 3;
+
+        /** The exit code and the first lines of output, on one line. */
+        public String summary() {
+            return "exit code " + exitCode
+                    + text.lines()
+                            .filter(line -> !line.isBlank() && !line.startsWith("Picked up "))
+                            .limit(SUMMARY_LINES)
+                            .map(line -> ": " + line.strip())
+                            .collect(Collectors.joining());
+        }
+    }
+
+    /**
+     * Runs it to its end, without input.
+     *
+     * @throws LaunchException if it cannot be started, or its output cannot be read
+     */
+    public Result run(List<String> command, Cleanup cleanup) throws LaunchException, InterruptedException {
+        try (Cleanup.Held<Process> held = cleanup.hold(() -> started(command), Process::destroy)) {
+            Process process = held.value();
+            process.getOutputStream().close();
+            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            int exitCode = process.waitFor();
+            // the output of a failure is quoted, that of a success is parsed
+            return new Result(
+                    exitCode,
+                    exitCode == 0
+                            ? text
+                            : Secrets.inEnvironment(System.getenv(), directory).hideIn(text));
+        } catch (IOException e) {
+            throw new LaunchException(command.get(0) + " ended unexpectedly: " + e.getMessage());
+        }
+    }
+
+    private Process started(List<String> command) throws LaunchException {
+        ProcessBuilder builder = new ProcessBuilder(WindowsArguments.quotedIfNeeded(command))
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        // in a Git hook, these would make a build or a test that runs Git work on the user's repository
+        builder.environment().keySet().removeIf(Git.LOCAL_VARIABLE.asMatchPredicate());
+        builder.environment().putAll(variables);
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new LaunchException(missing);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.postage.report.config.selection;
+
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.Scenario;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.jmh.BenchmarkSuite;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Makes the JMH benchmarks of a command line look like the scenarios of a configuration. */
+public final class Benchmarks {
+    /** As in a configuration. A program's time limit would let one benchmark that hangs hold up all others for too long. */
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
+
+    /** Only for the commands that cannot give each case its own N. */
+    private static final long MESSAGES = 1_000;
+
+    private Benchmarks() {}
+
+    /**
+     * The cases that a JMH command line selects. Tells the user where they are not run as they ask to be.
+     *
+     * @throws UsageException if there are none or too many
+     */
+    public static List<ScenarioPlan> cases(ScenarioPlan command, Console console) {
+        return selected(command, console, BenchmarkSuite::cases);
+    }
+
+    /**
+     * The only case of a JMH command line, or the plan itself for any other program.
+     *
+     * @throws UsageException if there are none or several
+     */
+    public static ScenarioPlan single(ScenarioPlan command, Console console) {
+        return BenchmarkSuite.isStartedBy(command.program())
+                ? selected(command, console, BenchmarkSuite::onlyCase)
+                : command;
+    }
+
+    private static <T> T selected(ScenarioPlan command, Console console, Function<BenchmarkSuite, T> choice) {
+        try {
+            BenchmarkSuite suite = BenchmarkSuite.of(command);
+            T chosen = choice.apply(suite);
+            suite.notes().forEach(console::note);
+            return chosen;
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+
+    /**
+     * The cases as a configuration's scenarios, without limits of their own.
+     *
+     * @param cases at least one
+     */
+    public static ScenarioSelection selection(List<ScenarioPlan> cases, Expectation expectation) {
+        return ScenarioSelection.all(new Configuration(
+                cases.get(0).program().directory().resolve("postage.yaml"),
+                MESSAGES,
+                TIME_LIMIT,
+                1,
+                Owners.standard(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                cases.stream()
+                        .map(plan ->
+                                new ConfiguredScenario(Scenario.of(plan.name(), expectation), plan, List.of(), true))
+                        .toList(),
+                true));
+    }
+}

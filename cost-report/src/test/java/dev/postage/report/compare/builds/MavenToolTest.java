@@ -1,0 +1,30 @@
+package dev.postage.report.compare.builds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class MavenToolTest {
+    @ParameterizedTest
+    @CsvSource({
+        "4.1.0, pom, '', true",
+        "4.0.0, pom, '', false",
+        "4.1.0, jar, '', false",
+        "4.1.0, pom, <subprojects><subproject>core</subproject></subprojects>, false",
+        "4.0.0, pom, <modules><module>app/other.xml</module></modules>, true",
+        "4.0.0, pom, <modules><module>${chosen}</module></modules>, true"
+    })
+    void startsInAParentThatMayHaveTheModule(
+            String model, String packaging, String list, boolean expected, @TempDir Path root) throws Exception {
+        Files.writeString(
+                root.resolve("pom.xml"),
+                "<project><modelVersion>%s</modelVersion><packaging>%s</packaging>%s</project>"
+                        .formatted(model, packaging, list));
+
+        assertThat(MavenTool.mayHaveModule(root, root.resolve("app"))).isEqualTo(expected);
+    }
+}
