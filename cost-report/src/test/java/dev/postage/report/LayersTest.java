@@ -37,8 +37,18 @@ final class LayersTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("dev.postage.report");
 
-    private static final List<String> LAYERS =
-            List.of("files", "runs", "cost", "baseline", "verdict", "document", "launch", "measure", "config", "cli");
+    private static final List<String> LAYERS = List.of(
+            "files",
+            "runs",
+            "cost",
+            "baseline",
+            "verdict",
+            "document",
+            "launch",
+            "measure",
+            "config",
+            "compare",
+            "cli");
 
     @Test
     void theArchitecturePageGivesTheSameOrder() throws IOException {
@@ -76,6 +86,31 @@ final class LayersTest {
                 .callMethod(System.class, "exit", int.class)
                 .orShould()
                 .dependOnClassesThat(resideInAnyPackage("picocli.."))
+                .check(MAIN);
+    }
+
+    @Test
+    void comparisonsPrintNothing() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(packages("compare.."))
+                .should()
+                .accessField(System.class, "out")
+                .orShould()
+                .accessField(System.class, "err")
+                .orShould()
+                .dependOnClassesThat(resideInAnyPackage("me.tongfei.."))
+                .check(MAIN);
+    }
+
+    @Test
+    void comparisonsCheckBlockedTimeInOnePlace() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(packages("verdict..", "compare.sides"))
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleName("BlockedTimeCheck")
                 .check(MAIN);
     }
 

@@ -1,14 +1,18 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.compare.throughput.BenchSettings;
-import dev.postage.report.compare.throughput.ThroughputRun;
+import dev.postage.report.cli.bench.BenchProgress;
 import dev.postage.report.cli.bench.ThroughputWriter;
 import dev.postage.report.cli.options.ConfigOptions;
 import dev.postage.report.cli.session.Console;
-import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.cli.session.Session;
+import dev.postage.report.compare.throughput.BenchSettings;
+import dev.postage.report.compare.throughput.ThroughputRun;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.PlainJvm;
+import dev.postage.report.launch.TempFolder;
 import dev.postage.report.verdict.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,8 +99,14 @@ final class BenchCommand extends LaunchingCommand {
         saved.addAll(from);
         if (saved.isEmpty()) {
             console.requireWritable(List.of(json, markdown));
-            new ThroughputRun(settings(), scenarios, console, cleanup)
-                    .measure(source.configuration(console), source.broker(), writer);
+            PlainJvm jvm = new PlainJvm(
+                    Session.java(Optional.empty(), console), console.environment(), TempFolder.make(cleanup));
+            new ThroughputRun(settings(), scenarios, jvm, cleanup)
+                    .measure(
+                            source.configuration(console),
+                            source.broker(),
+                            () -> new BenchProgress(console),
+                            writer::write);
         } else if (json.isEmpty()) {
             writer.writeSaved(saved);
         } else {

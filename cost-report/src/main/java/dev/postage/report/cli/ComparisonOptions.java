@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.comparison.ComparisonRun;
 import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.options.TimedOption;
@@ -8,10 +9,9 @@ import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.UsageException;
-import dev.postage.report.compare.builds.CommitOptions;
-import dev.postage.report.cli.comparison.ComparisonRun;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.verdict.ScopedLimit;

@@ -5,10 +5,10 @@ import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.LoadOptions;
 import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.options.ReportOptions;
-import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.cli.session.Console;
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cli.session.WrittenReport;
+import dev.postage.report.config.selection.Benchmarks;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -89,7 +89,7 @@ final class CountCommand extends LaunchingCommand {
         }
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
         if (BenchmarkSuite.isStartedBy(plan.program())) {
-            List<ScenarioPlan> cases = Benchmarks.cases(plan, console);
+            List<ScenarioPlan> cases = Benchmarks.cases(plan, console::note);
             return reporting
                     .gate(jvmOptions.session(console, cleanup), baselines, cases)
                     .measure(

@@ -2,8 +2,8 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.LocaleCheck;
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;

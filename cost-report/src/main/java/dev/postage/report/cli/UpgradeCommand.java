@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.cli.comparison.ComparisonRun;
+import dev.postage.report.cli.comparison.RangeSearch;
 import dev.postage.report.cli.options.LibraryOptions;
 import dev.postage.report.cli.options.MetricIdConverter;
 import dev.postage.report.cli.options.PositionalArguments;
@@ -7,13 +9,11 @@ import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.FlameOutput;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.git.BaseChoice;
+import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.UsageException;
-import dev.postage.report.compare.git.BaseChoice;
-import dev.postage.report.compare.builds.CommitOptions;
-import dev.postage.report.cli.comparison.RangeSearch;
-import dev.postage.report.cli.comparison.ComparisonRun;
-import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;

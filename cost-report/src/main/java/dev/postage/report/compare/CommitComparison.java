@@ -1,24 +1,24 @@
 package dev.postage.report.compare;
 
-import dev.postage.report.compare.suites.MovedTests;
-import dev.postage.report.compare.cache.SuiteCache;
-import dev.postage.report.compare.suites.SuiteComparisonNotes;
-import dev.postage.report.compare.scenarios.ProjectScenarios;
-import dev.postage.report.compare.suites.SuiteCounter;
-import dev.postage.report.compare.sides.SideMeter;
-import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
-import dev.postage.report.compare.suites.SavedSuites;
-import dev.postage.report.compare.scenarios.ProjectBenchmarks;
-import dev.postage.report.compare.libraries.JarChanges;
-import dev.postage.report.compare.suites.SuiteComparison;
+import dev.postage.report.compare.builds.CommitOptions.Subject;
+import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.costtests.ProjectCostTests;
 import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.builds.Checkout;
-import dev.postage.report.compare.scenarios.ModuleBenchmarks;
-import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.libraries.Jar;
-import dev.postage.report.compare.builds.CommitOptions.Subject;
+import dev.postage.report.compare.libraries.JarChanges;
+import dev.postage.report.compare.scenarios.ModuleBenchmarks;
+import dev.postage.report.compare.scenarios.ProjectBenchmarks;
+import dev.postage.report.compare.scenarios.ProjectScenarios;
+import dev.postage.report.compare.sides.SideMeter;
+import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.MovedTests;
+import dev.postage.report.compare.suites.SavedSuites;
+import dev.postage.report.compare.suites.SuiteComparison;
+import dev.postage.report.compare.suites.SuiteComparisonNotes;
+import dev.postage.report.compare.suites.SuiteCounter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.DocumentException;
@@ -53,7 +53,8 @@ public final class CommitComparison {
     private List<String> unmatchedLimits;
 
     /** @param folder for files of this measurement alone */
-    public CommitComparison(Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
+    public CommitComparison(
+            Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
         this.checkout = checkout;
         this.base = base;
         this.now = now;
@@ -118,19 +119,17 @@ public final class CommitComparison {
         for (String limit : options.limits()) {
             limits.add(ScopedLimit.parse(limit));
         }
-        ProjectScenarios scenarios = new ProjectScenarios(base.name(), meter, checkout::jdks, limits);
+        List<String> scenarioNotes = new ArrayList<>();
         ProjectCostTests tests = new ProjectCostTests(base.name(), folder.resolve("tests"));
-        scenarios.measureBase(checkout.build(base));
+        checkout.build(base);
         tests.measureBase(checkout, base);
         // a module may be called "scenarios" too
-        scenarios
-                .compare(checkout, base, now)
+        new ProjectScenarios(checkout, base, now, limits, scenarioNotes)
+                .compare(meter)
                 .forEach((name, report) -> reports.put(reports.containsKey(name) ? "postage.yaml" : name, report));
-        ProjectBenchmarks benchmarks = new ProjectBenchmarks(checkout, base, now, limits);
-        benchmarks
+        new ProjectBenchmarks(checkout, base, now, limits, notes)
                 .compare(meter, !reports.isEmpty())
                 .forEach((name, report) -> reports.put(reports.containsKey(name) ? name + " (JMH)" : name, report));
-        notes.addAll(benchmarks.notes());
         List<String> names = reports.values().stream()
                 .flatMap(report -> report.scenarios().stream())
                 .map(ReportDocument.Entry::name)
@@ -142,7 +141,7 @@ public final class CommitComparison {
             }
         }
         reports.putAll(tests.compare(checkout, now));
-        notes.addAll(scenarios.notes());
+        notes.addAll(scenarioNotes);
         notes.addAll(tests.notes());
     }
 

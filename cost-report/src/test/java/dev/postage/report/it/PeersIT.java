@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.cost.BlockedTime;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.text.MetricFormatter;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -146,6 +147,27 @@ final class PeersIT {
                         .ends(3)
                         .out())
                 .contains(", waiting for 127.0.0.1:");
+    }
+
+    @Test
+    void anUpgradeFailsIfABenchmarkWaitsLonger() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        project.compile("""
+                java.net.Socket peer;
+                int delayMs = System.getProperty("release").endsWith("2") ? 100 : 0;
+                @Setup public void open() throws Exception { peer = new java.net.Socket("127.0.0.1", %d); }
+                @Benchmark public int asks() throws Exception {
+                    peer.getOutputStream().write(delayMs);
+                    return peer.getInputStream().read();
+                }
+                """.formatted(peer.getLocalPort()), "");
+        String command = "upgrade org.yaml:snakeyaml 2.1 2.2 --at 1,10,20 -- -Drelease={version} -cp classes"
+                + File.pathSeparator + project.jars() + " org.openjdk.jmh.Main";
+        Map<String, String> variables = RememberingMaven.install(Files.createTempDirectory(folder, "home"));
+
+        CommandLineRun run = CommandLineRun.of(folder, variables, console -> console.execute(command.split(" ")));
+
+        assertThat(run.ends(3).out()).contains("shop.Bench#asks", ", waiting for 127.0.0.1:");
     }
 
     private CommandLineRun count(int delayMs, String options, String baselineOption) throws IOException {

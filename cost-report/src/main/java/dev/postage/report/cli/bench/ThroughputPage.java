@@ -1,9 +1,9 @@
 package dev.postage.report.cli.bench;
 
-import dev.postage.report.compare.throughput.Limit;
-import dev.postage.report.compare.throughput.Results;
 import dev.postage.report.compare.throughput.Conditions;
+import dev.postage.report.compare.throughput.Limit;
 import dev.postage.report.compare.throughput.LoopResult;
+import dev.postage.report.compare.throughput.Results;
 import dev.postage.report.compare.throughput.ScenarioResult;
 import dev.postage.report.document.text.Numbers;
 import java.util.Comparator;

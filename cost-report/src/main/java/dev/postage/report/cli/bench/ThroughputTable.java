@@ -1,11 +1,11 @@
 package dev.postage.report.cli.bench;
 
-import dev.postage.report.compare.throughput.Limit;
-import dev.postage.report.compare.throughput.Results;
-import dev.postage.report.compare.throughput.Conditions;
-import dev.postage.report.compare.throughput.LoopResult;
-import dev.postage.report.compare.throughput.ScenarioResult;
 import dev.postage.report.compare.throughput.Comparison;
+import dev.postage.report.compare.throughput.Conditions;
+import dev.postage.report.compare.throughput.Limit;
+import dev.postage.report.compare.throughput.LoopResult;
+import dev.postage.report.compare.throughput.Results;
+import dev.postage.report.compare.throughput.ScenarioResult;
 import dev.postage.report.document.format.TerminalWriter;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;

@@ -1,8 +1,8 @@
 package dev.postage.report.cli.bench;
 
-import dev.postage.report.compare.throughput.Results;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.compare.throughput.Results;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.files.TextFile;
 import java.io.IOException;

@@ -1,22 +1,6 @@
 package dev.postage.report.cli.comparison;
 
-import dev.postage.report.compare.releases.ClientProgram;
-import dev.postage.report.compare.CommitMessages;
-import dev.postage.report.compare.cache.SuiteCache;
-import dev.postage.report.compare.releases.ReleaseMeasurements;
-import dev.postage.report.compare.releases.ReleaseHistory;
-import dev.postage.report.compare.releases.Bisection;
-import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.releases.ReleaseComparison;
-import dev.postage.report.compare.releases.ReleaseBenchmarks;
-import dev.postage.report.compare.git.BaseChoice;
-import dev.postage.report.compare.sides.SideMeter;
-import dev.postage.report.compare.CommitComparison;
-import dev.postage.report.compare.builds.CommitOptions;
-import dev.postage.report.compare.builds.Checkout;
-import dev.postage.report.compare.releases.MeasuredRelease;
 import dev.postage.report.baseline.RecordedTree;
-import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.cli.session.ConsoleProgress;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.FlameOutput;
@@ -24,6 +8,22 @@ import dev.postage.report.cli.session.Invocation;
 import dev.postage.report.cli.session.Progress;
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.cli.session.SizedTrees;
+import dev.postage.report.compare.CommitComparison;
+import dev.postage.report.compare.CommitMessages;
+import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.cache.SuiteCache;
+import dev.postage.report.compare.git.BaseChoice;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.releases.Bisection;
+import dev.postage.report.compare.releases.ClientProgram;
+import dev.postage.report.compare.releases.MeasuredRelease;
+import dev.postage.report.compare.releases.ReleaseBenchmarks;
+import dev.postage.report.compare.releases.ReleaseComparison;
+import dev.postage.report.compare.releases.ReleaseHistory;
+import dev.postage.report.compare.releases.ReleaseMeasurements;
+import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -53,7 +53,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The three kinds of upgrade reports. Each method measures, writes the result, and returns the exit code.
+ * Runs comparisons of commits and releases. Each method measures, writes the result, and returns the exit code.
  *
  * @param messages the sizes of a program's runs
  * @param timed whether both sides of a comparison are also timed, uncounted
@@ -131,8 +131,7 @@ public record ComparisonRun(
             throws LaunchException, IOException, InterruptedException {
         RunSeries series = new RunSeries(messages.deliveries(), false, 1);
         ReleaseMeasurements releases = library.releases(versions, jmh, series, messages, session);
-        return write(new ReleaseBenchmarks(releases, new SideMeter(session, series, messages, false), ownLength)
-                .compare(versions.get(0), versions.get(1), limits));
+        return write(new ReleaseBenchmarks(releases, ownLength).compare(versions.get(0), versions.get(1), limits));
     }
 
     private Timing timing(ReleaseMeasurements releases, ReleaseComparison comparison)
@@ -153,7 +152,7 @@ public record ComparisonRun(
      * only part of its work was counted.
      *
      * @param named the releases; empty for the newest of each of the last ten minor versions
-     * @param metrics those to measure that need a request or further JVMs
+     * @param metrics the metrics that need a request or further JVMs
      * @throws LaunchException if the releases cannot be found
      * @throws IOException if a file cannot be written
      */
@@ -214,7 +213,7 @@ public record ComparisonRun(
         return real;
     }
 
-    /** They come first, because a failure has room for only a few notes. */
+    /** The notes on the base come first, because a failure has room for only a few notes. */
     private static ReportDocument withNotes(List<String> notes, ReportDocument report) {
         Upgrade upgrade = report.upgrade().orElseThrow();
         List<String> all = new ArrayList<>(notes);

@@ -1,11 +1,11 @@
 package dev.postage.report.cli.comparison;
 
-import dev.postage.report.compare.releases.ReleaseMeasurements;
-import dev.postage.report.compare.releases.Bisection;
-import dev.postage.report.compare.releases.MeasuredRelease;
-import dev.postage.report.compare.libraries.Version;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.compare.libraries.Version;
+import dev.postage.report.compare.releases.Bisection;
+import dev.postage.report.compare.releases.MeasuredRelease;
+import dev.postage.report.compare.releases.ReleaseMeasurements;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.text.MetricWords;

@@ -1,12 +1,12 @@
 package dev.postage.report.cli.init;
 
-import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
-import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cli.session.Session;
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.config.selection.Benchmarks;
+import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;
@@ -91,7 +91,7 @@ public final class ConfigurationStarter {
             return session.report(session.engine(), Request.unjudged(session.timed(plan), series));
         }
         ScenarioSelection cases =
-                Benchmarks.selection(Benchmarks.cases(session.timed(plan), console), Expectation.OPEN);
+                Benchmarks.selection(Benchmarks.cases(session.timed(plan), console::note), Expectation.OPEN);
         return session.report(
                 session.engine(cases.configuration().timeLimit(), Optional.empty(), Optional.empty()),
                 cases.request(ConfiguredScenario::planned, series, Optional.empty(), Judge.withoutBaseline(), false));

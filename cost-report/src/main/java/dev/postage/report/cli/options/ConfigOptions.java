@@ -1,12 +1,12 @@
 package dev.postage.report.cli.options;
 
-import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.GraphSubject;
-import dev.postage.report.config.selection.ScenarioSelection;
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.config.selection.Benchmarks;
+import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.ScenarioPlan;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ public final class ConfigOptions {
             throws ConfigurationException {
         if (arguments.program().isPresent()) {
             ScenarioPlan plan =
-                    Benchmarks.single(program.plan(arguments.program().get(), console), console);
+                    Benchmarks.single(program.plan(arguments.program().get(), console), console::note);
             return GraphSubject.ofProgram(
                     program.givenMiddle().isPresent() ? BenchmarkCase.asRequested(plan) : plan, program.middle());
         }

@@ -1,7 +1,7 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.compare.sides.Engines;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.measure.Listener;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import me.tongfei.progressbar.ProgressBar;
 
 /** Shows on {@code err} how a measurement proceeds, and the last lines of a program that failed. */
-public final class ConsoleProgress implements Listener, AutoCloseable {
+public final class ConsoleProgress implements Engines.Display {
     private final Console console;
     private final boolean drawsBar;
     private final Queue<String> notes = new ConcurrentLinkedQueue<>();

@@ -1,8 +1,8 @@
 package dev.postage.report.cli.session;
 
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;

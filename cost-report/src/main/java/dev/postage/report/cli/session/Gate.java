@@ -1,10 +1,10 @@
 package dev.postage.report.cli.session;
 
-import dev.postage.report.config.selection.UsageException;
-import dev.postage.report.config.selection.Requests;
-import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.config.Configuration;
+import dev.postage.report.config.selection.Requests;
+import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;

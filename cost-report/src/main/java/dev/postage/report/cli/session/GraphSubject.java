@@ -1,8 +1,8 @@
 package dev.postage.report.cli.session;
 
-import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.config.Configuration;
+import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;

@@ -1,9 +1,9 @@
 package dev.postage.report.cli.session;
 
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;

@@ -1,5 +1,6 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.compare.sides.Engines;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.launch.ChildJvm;
 import dev.postage.report.launch.Cleanup;
@@ -20,11 +21,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Creates engines with the user's settings, and runs them with a progress display. Engines end with the command. */
-public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
-    /** For a program on the command line. It may be slow, and its user can stop it. */
-    public static final Duration PROGRAM_TIME_LIMIT = Duration.ofMinutes(10);
-
-    /** The plan with the clock that the user asked for, if any. */
+public record Session(JvmSettings settings, Console console, Cleanup cleanup) implements Engines {
+    @Override
     public ScenarioPlan timed(ScenarioPlan plan) {
         return settings.clock().map(plan::timed).orElse(plan);
     }
@@ -42,32 +40,34 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
         }
     }
 
-    /**
-     * An engine for a program on the command line.
-     *
-     * @throws LaunchException if the JVM cannot be measured
-     */
-    public Engine engine() throws LaunchException {
-        return engine(PROGRAM_TIME_LIMIT, Optional.empty(), Optional.empty());
+    @Override
+    public Path javaHome() {
+        return java(settings.java(), console).home();
     }
 
-    /**
-     * The same, with the programs' output going to this stream.
-     *
-     * @throws LaunchException if the JVM cannot be measured
-     */
+    @Override
+    public Optional<Engines> on(JavaHome jdk) {
+        JvmSettings moved = new JvmSettings(
+                settings.mode(),
+                Optional.of(jdk.home()),
+                settings.timeLimit(),
+                settings.clock(),
+                settings.showsOutput());
+        return settings.java().isPresent() ? Optional.empty() : Optional.of(new Session(moved, console, cleanup));
+    }
+
+    @Override
+    public void note(String sentence) {
+        console.note(sentence);
+    }
+
+    @Override
     public Engine engine(PrintStream output) throws LaunchException {
         return hold(new Setting(
                 jvm(Optional.empty()), settings.timeLimit().orElse(PROGRAM_TIME_LIMIT), Optional.empty(), output));
     }
 
-    /**
-     * An engine for any scenario.
-     *
-     * @param timeLimit for one run, unless the user has set one
-     * @param baselineMode the mode that the baseline was measured in, which is the default
-     * @throws LaunchException if the JVM cannot be measured
-     */
+    @Override
     public Engine engine(Duration timeLimit, Optional<Broker> broker, Optional<String> baselineMode)
             throws LaunchException {
         PrintStream output = settings.showsOutput() ? console.err() : Processes.discarding();
@@ -85,12 +85,7 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
         }
     }
 
-    /**
-     * The same with a number of messages that may be lowered.
-     *
-     * @param beforeRestart runs if the measurement starts again with fewer messages
-     * @throws LaunchException if something that all scenarios need fails
-     */
+    @Override
     public Report report(Engine engine, Request request, MessageCount messages, Runnable beforeRestart)
             throws LaunchException, InterruptedException {
         try (ConsoleProgress progress = progress()) {
@@ -103,8 +98,9 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) {
         }
     }
 
-    /** A new progress display, which the caller closes. A bar would be torn by the programs' output. */
+    @Override
     public ConsoleProgress progress() {
+        // the programs' output would tear a bar
         return new ConsoleProgress(console, !settings.showsOutput());
     }
 

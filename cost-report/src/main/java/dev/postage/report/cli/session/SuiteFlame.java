@@ -1,7 +1,7 @@
 package dev.postage.report.cli.session;
 
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.flame.FlameFormat;

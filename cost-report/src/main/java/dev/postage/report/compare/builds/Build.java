@@ -1,8 +1,8 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.compare.tools.XmlFile;
-import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.tools.XmlFile;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;

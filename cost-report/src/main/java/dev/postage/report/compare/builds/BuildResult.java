@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * What one run of a build reported. Modules go by their names, and no text contains a secret.
  *
- * @param modules those that it built, or tried to
- * @param unreached those whose tests were skipped, because the change cannot reach them
+ * @param modules the modules that the run built, or tried to
+ * @param unreached the modules whose tests were skipped, because the change cannot reach them
  * @param outcomes one for each invocation of a test, and for each class that failed or was skipped as a whole
  * @param counts the folder of each module's counts files, if it has any
  * @param failures the modules that were not built and tested to the end, starting with the first that failed

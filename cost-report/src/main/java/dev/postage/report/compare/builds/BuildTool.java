@@ -1,8 +1,8 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
+import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.util.List;

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param jdk the newest that compiles or tests it; empty if Postage can measure on none of them
  * @param testClasses folders of compiled tests
  * @param classPath the folders and jars that its tests run with
- * @param benchmarkClassPath the same for its JMH benchmarks, if it has any
+ * @param benchmarkClassPath the class path of its JMH benchmarks, if it has any
  * @param declared artifact IDs that its build file names
  * @param selected false if it is outside the user's folder, and only built for the modules inside
  */

@@ -1,8 +1,8 @@
 package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
@@ -38,7 +38,8 @@ public final class Checkout {
      * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
      * @param steps is told what is being done, such as "building main"
      */
-    public Checkout(WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Consumer<String> steps) {
+    public Checkout(
+            WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Consumer<String> steps) {
         this.repository = repository;
         // Gradle names a project after its folder
         this.root = folder.resolve("checkout")
@@ -54,7 +55,8 @@ public final class Checkout {
     }
 
     /** The folders with changed code that the build of {@code now} leaves out, such as an included build's. */
-    public List<String> changedElsewhere(Commit base, Commit now) throws LaunchException, IOException, InterruptedException {
+    public List<String> changedElsewhere(Commit base, Commit now)
+            throws LaunchException, IOException, InterruptedException {
         switchTo(now);
         List<String> files = repository.changedFiles(base.hash(), now.hash());
         Stream<String> uncompiled = builds.get(now).modules().stream()

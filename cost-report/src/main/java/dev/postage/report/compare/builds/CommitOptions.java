@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * What the user asked of a comparison of two commits.
  *
- * @param limits as the user wrote them
+ * @param limits the limits as the user wrote them
  * @param strict whether small growth fails ordinary tests too
  * @param requireChecked whether every changed method must run in a checked test
  * @param buildArguments for Maven or Gradle; they may contain secrets

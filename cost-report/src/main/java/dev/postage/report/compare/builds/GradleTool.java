@@ -1,10 +1,10 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.compare.tools.BuildWrapper;
-import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.builds.BuildResult.Status;
+import dev.postage.report.compare.tools.BuildWrapper;
+import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
@@ -35,7 +35,7 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
                 "--continue",
                 // a daemon would outlive the checkout, and would not end on Ctrl-C
                 "--no-daemon",
-                // as properties, these suit every version, and don't clash with the user's options
+                // properties suit every Gradle version, and don't clash with the user's options
                 "-Dorg.gradle.console=plain",
                 "-Dorg.gradle.warning.mode=none",
                 // the script reads the project while tasks run

@@ -1,14 +1,14 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.compare.tools.BuildWrapper;
-import dev.postage.report.compare.libraries.Maven;
-import dev.postage.report.compare.tools.XmlFile;
-import dev.postage.report.compare.tools.FileTree;
-import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.builds.BuildExchange.Fact;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.builds.BuildResult.Status;
+import dev.postage.report.compare.libraries.Maven;
+import dev.postage.report.compare.tools.BuildWrapper;
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.compare.tools.XmlFile;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.File;

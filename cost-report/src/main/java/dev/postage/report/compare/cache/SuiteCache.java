@@ -1,13 +1,13 @@
 package dev.postage.report.compare.cache;
 
-import dev.postage.report.compare.suites.SavedSuites;
-import dev.postage.report.compare.suites.CountedSuites;
-import dev.postage.report.compare.git.Commit;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.postage.report.compare.tools.FileTree;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.SavedSuites;
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
@@ -69,7 +69,7 @@ public final class SuiteCache {
      * The costs that the commit had, if they can be compared with those of {@code now}.
      *
      * @param build describes how it is built
-     * @param libraries those of each module
+     * @param libraries the jars of each module
      */
     public Optional<SavedSuites> find(Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites now)
             throws LaunchException, IOException, InterruptedException {
@@ -111,7 +111,8 @@ public final class SuiteCache {
     }
 
     /** Stores the saved form of a commit's counts, unless some are missing or the other side has chosen their JDK. */
-    public void add(Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites counted, SavedSuites saved)
+    public void add(
+            Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites counted, SavedSuites saved)
             throws LaunchException, IOException, InterruptedException {
         if (saved.troubles().isEmpty()
                 && counted.lackingCounts().isEmpty()

@@ -1,11 +1,11 @@
 package dev.postage.report.compare.costtests;
 
-import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuiltModule;
-import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.TestSelection;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;

@@ -21,7 +21,7 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
                     + "|(spotless|spotbugs|findbugs|animal-sniffer|japicmp|revapi|modernizer|formatter|fmt|impsort|sortpom|spring-javaformat"
                     + "|ktlint|detekt|qulice|duplicate-finder)-maven-plugin|(dependency-check|pitest)-maven");
 
-    /** These would compile everything once more when some modules are tested again. */
+    /** These compiler plugins would compile everything once more when some modules are tested again. */
     private static final Pattern COMPILERS = Pattern.compile("(kotlin|scala)-maven-plugin");
 
     /** Marks the modules whose tests run. */

@@ -28,7 +28,7 @@ final class CountedJvm {
     /** The counts are written at exit, and Surefire kills a JVM that takes 30 seconds to end. */
     private static final int EXIT_TIMEOUT_SECONDS = 300;
 
-    /** As for the timeouts of single tests. */
+    /** The timeouts of single tests are extended by the same factor. */
     private static final int TIMEOUT_FACTOR = 30;
 
     private final MavenProject module;

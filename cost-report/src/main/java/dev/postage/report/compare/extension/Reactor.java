@@ -65,7 +65,7 @@ final class Reactor {
                 : closure(changed, (known, other) -> used.get(other).contains(known));
     }
 
-    /** These modules and those that they use. */
+    /** Returns the given modules and the modules that they use. */
     List<MavenProject> neededFor(List<MavenProject> tested) {
         return closure(tested, (known, other) -> used.get(known).contains(other));
     }

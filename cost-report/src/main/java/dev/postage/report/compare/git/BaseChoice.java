@@ -1,6 +1,6 @@
 package dev.postage.report.compare.git;
 
-import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.LaunchException;
 import java.util.List;
@@ -33,7 +33,7 @@ public interface BaseChoice {
             int behind = repository.history(snapshot).commitsBehind(hash);
             String note = "This branch is " + PlainText.counted(behind, "commit") + " behind " + revision
                     + ", so it may be blamed for code that it never touched. To compare with the merge base, run: "
-                    + new Invocation(List.of("compare", revision));
+                    + ShellQuoting.join(List.of("postage", "compare", revision));
             return new Base(revision, hash, revision, behind > 0 ? List.of(note) : List.of());
         };
     }

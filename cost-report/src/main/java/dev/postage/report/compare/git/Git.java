@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Runs Git in a folder.
  *
- * @param variables added to its environment, which inherits no {@link #LOCAL_VARIABLE}
+ * @param variables added to its environment, which inherits none of Git's repository variables
  * @param settings each as {@code NAME=VALUE}
  */
 public record Git(Path directory, Map<String, String> variables, List<String> settings, Cleanup cleanup) {
@@ -29,12 +29,6 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
             "user.name=Postage",
             "user.email=postage@localhost",
             "submodule.recurse=false");
-
-    /** The variables that tie Git to one repository or command. Git sets them for its hooks, aliases and rebases. */
-    public static final Pattern LOCAL_VARIABLE = Pattern.compile(
-            "GIT_(DIR|COMMON_DIR|(IMPLICIT_)?WORK_TREE|NAMESPACE"
-                    + "|(INDEX|GRAFT|SHALLOW)_FILE|OBJECT_DIRECTORY|ALTERNATE_OBJECT_DIRECTORIES|QUARANTINE_PATH"
-                    + "|CONFIG(_PARAMETERS|_COUNT)?|NO_REPLACE_OBJECTS|REPLACE_REF_BASE|(INTERNAL_SUPER_)?PREFIX|.*_PATHSPECS)");
 
     /** A submodule in the output of {@code ls-files --stage -z}. */
     private static final Pattern GITLINK = Pattern.compile("(?:^|\0)160000 ([0-9a-f]+) \\d\t([^\0]+)");

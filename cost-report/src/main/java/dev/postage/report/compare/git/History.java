@@ -118,7 +118,7 @@ public final class History {
     /**
      * The merge base with the default branch.
      *
-     * @param name that of the branch, if a build server gives it
+     * @param name the branch's name, if a build server gives it
      * @throws LaunchException if there is none, or the clone is too shallow to tell
      */
     public MergeBase defaultMergeBase(Optional<String> name) throws LaunchException, InterruptedException {

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.libraries;
 
-import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.BuildWrapper;
+import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.File;
@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  */
 public record Maven(List<String> command, Path directory) {
     /** Lists the jars of a project, in the order of its class path. */
-    public static final String CLASS_PATH_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+    public static final String CLASS_PATH_GOAL =
+            "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
 
     public static final String WRAPPER = BuildWrapper.WINDOWS ? "mvnw.cmd" : "mvnw";
 
@@ -65,7 +66,7 @@ public record Maven(List<String> command, Path directory) {
         return run(Stream.concat(Stream.of("-q", "-ntp"), words.stream()).toList(), Map.of(), cleanup);
     }
 
-    /** The same with all of its output, and with further environment variables. */
+    /** Runs Maven with further environment variables, and keeps all of its output. */
     public ExternalTool.Result run(List<String> words, Map<String, String> variables, Cleanup cleanup)
             throws LaunchException, InterruptedException {
         List<String> all = new ArrayList<>(command);

@@ -11,7 +11,7 @@ import org.apache.maven.artifact.versioning.ComparableVersion;
 /**
  * The version of a release, ordered as Maven orders it.
  *
- * @param text as the repository spells it
+ * @param text the version as the repository spells it
  */
 public record Version(String text) implements Comparable<Version> {
     private static final Pattern NUMBERS = Pattern.compile("^[0-9]+(\\.[0-9]+)*");

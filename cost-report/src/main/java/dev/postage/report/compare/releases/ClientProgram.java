@@ -23,7 +23,7 @@ public record ClientProgram(Library library, ScenarioPlan plan, List<String> sou
         sources = List.copyOf(sources);
     }
 
-    /** The same program with the placeholder replaced. */
+    /** Returns this program with the placeholder replaced. */
     public ClientProgram with(String version) {
         return new ClientProgram(
                 library,

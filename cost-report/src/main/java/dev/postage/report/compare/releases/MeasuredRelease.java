@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * A release of a library, and what the program cost with it.
  *
- * @param version of the library
+ * @param version the library's version
  * @param jars the library and its dependencies
  * @param plan how the program ran with them
- * @param cost of a message
+ * @param cost what a message costs
  * @param printed the distinct lines of the program's output
  */
 public record MeasuredRelease(String version, List<Jar> jars, ScenarioPlan plan, Cost cost, List<String> printed) {

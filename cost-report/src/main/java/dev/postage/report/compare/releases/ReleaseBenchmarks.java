@@ -1,10 +1,9 @@
 package dev.postage.report.compare.releases;
 
 import dev.postage.report.compare.libraries.ChangedPackages;
-import dev.postage.report.compare.sides.BenchmarkComparison;
-import dev.postage.report.compare.sides.SideMeter;
-import dev.postage.report.compare.libraries.JarChanges;
 import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.libraries.JarChanges;
+import dev.postage.report.compare.sides.BenchmarkComparison;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cost.Expectation;
@@ -30,7 +29,7 @@ import java.util.stream.Stream;
  * @param releases has a program that starts JMH
  * @param ownLength whether each case gets its own N, rather than the user's
  */
-public record ReleaseBenchmarks(ReleaseMeasurements releases, SideMeter meter, boolean ownLength) {
+public record ReleaseBenchmarks(ReleaseMeasurements releases, boolean ownLength) {
 
     /**
      * Measures all cases with both releases.
@@ -44,17 +43,19 @@ public record ReleaseBenchmarks(ReleaseMeasurements releases, SideMeter meter, b
         List<Jar> newJars = releases.jars(after);
         ScenarioSelection old = cases(before);
         ScenarioSelection present = cases(after);
+        List<String> unchecked = new ArrayList<>();
         BenchmarkComparison comparison = new BenchmarkComparison(
-                meter, present.configuration(), side(before, old), side(after, present), limits);
-        List<ScenarioResult> results = new ArrayList<>(comparison.results(ChangedPackages.between(oldJars, newJars)));
+                releases.meter(), releases.side(before, old), releases.side(after, present), unchecked);
+        List<ScenarioResult> results =
+                new ArrayList<>(comparison.results(limits, ChangedPackages.between(oldJars, newJars)));
         if (results.isEmpty()) {
-            throw new LaunchException("nothing was measured. " + String.join(" ", comparison.notes()));
+            throw new LaunchException("nothing was measured. " + String.join(" ", unchecked));
         }
         results.addAll(new Judge(Optional.empty(), limits).unmatchedLimits(present.names()));
         JarChanges changes = new JarChanges(oldJars, newJars);
         List<String> named = List.of(oldJars.get(0).artifact(), newJars.get(0).artifact());
-        List<String> notes = Stream.concat(changes.notes().stream(), comparison.notes().stream())
-                .toList();
+        List<String> notes =
+                Stream.concat(changes.notes().stream(), unchecked.stream()).toList();
         return new Account(ReportDocument.of(new Report(results, false))
                         .of(new Upgrade(changes.list(named::contains), notes)))
                 .settled(false);
@@ -62,15 +63,11 @@ public record ReleaseBenchmarks(ReleaseMeasurements releases, SideMeter meter, b
 
     private ScenarioSelection cases(String version) throws LaunchException, InterruptedException {
         List<ScenarioPlan> cases =
-                Benchmarks.cases(releases.plan(version), meter.session().console());
+                Benchmarks.cases(releases.plan(version), releases.meter().engines()::note);
         return Benchmarks.selection(
                 ownLength
                         ? cases
                         : cases.stream().map(BenchmarkCase::asRequested).toList(),
                 Expectation.OPEN);
-    }
-
-    private BenchmarkComparison.Side side(String version, ScenarioSelection cases) {
-        return new BenchmarkComparison.Side(version, cases.scenarios(), () -> releases.prepare(version));
     }
 }

@@ -1,15 +1,16 @@
 package dev.postage.report.compare.releases;
 
-import dev.postage.report.compare.sides.SideMeter;
-import dev.postage.report.compare.tools.Compiler;
 import dev.postage.report.compare.libraries.Dependency;
-import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.libraries.Library;
 import dev.postage.report.compare.libraries.Repositories;
+import dev.postage.report.compare.sides.Side;
+import dev.postage.report.compare.sides.SideMeter;
+import dev.postage.report.compare.tools.Compiler;
+import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.config.selection.Benchmarks;
-import dev.postage.report.cost.BlockedTime;
-import dev.postage.report.cost.Cost;
+import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.document.text.IncomparabilityFormatter;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -122,34 +123,13 @@ public final class ReleaseMeasurements {
         return measured.get(version);
     }
 
-    /**
-     * The cost of a release, charged to the source lines of some packages.
-     *
-     * @throws LaunchException if the release cannot be prepared
-     */
-    Cost byLine(MeasuredRelease release, List<String> packages) throws LaunchException, InterruptedException {
-        prepare(release.version());
-        return release.cost().withLines(meter.lines(release.plan(), release.cost(), packages));
+    SideMeter meter() {
+        return meter;
     }
 
-    /**
-     * The same cost of a release, with the lines of its cold start.
-     *
-     * @throws LaunchException if the release cannot be prepared
-     */
-    Cost withColdLines(MeasuredRelease release, Cost cost, List<String> packages)
-            throws LaunchException, InterruptedException {
-        prepare(release.version());
-        return cost.withLines(meter.coldLines(release.plan(), cost, packages));
-    }
-
-    /**
-     * Finds what holds the memory if the release that was prepared last has broken a limit on retained memory.
-     *
-     * @throws LaunchException if the JVM cannot be measured
-     */
-    Judged withLeaks(Judged judged, MeasuredRelease release) throws LaunchException, InterruptedException {
-        return meter.withLeaks(judged, release.plan());
+    /** Returns a release as one side of a comparison. */
+    Side side(String version, ScenarioSelection cases) {
+        return new Side(version, cases.configuration(), cases.scenarios(), () -> prepare(version));
     }
 
     /** Measures a release again with all of the program's threads; empty if the program fails. */
@@ -163,40 +143,25 @@ public final class ReleaseMeasurements {
                 : Optional.empty();
     }
 
-    /**
-     * Measures a release once more, for the time that it is blocked on peers.
-     *
-     * @throws LaunchException if the program fails this time
-     */
-    BlockedTime blockedAgain(MeasuredRelease release) throws LaunchException, InterruptedException {
-        prepare(release.version());
-        ByteArrayOutputStream ignored = new ByteArrayOutputStream();
-        ScenarioResult result =
-                meter.quickest(release.plan()).measure(release.plan().atLargestSize(), ignored);
-        return BlockedTime.of(succeeded(result, release.version()).cost());
-    }
-
-    private Judged succeeded(ScenarioResult result, String version) throws LaunchException {
-        if (result instanceof Failed failed) {
-            throw new LaunchException("with " + named(version) + " the program fails: " + failed.reason());
-        }
-        return (Judged) result;
-    }
-
     private MeasuredRelease measure(String version) throws LaunchException, InterruptedException {
         List<Jar> jars = jars(version);
         ScenarioPlan command = plan(version);
         // a search or a history follows one benchmark, with the same N for all releases
-        ScenarioPlan plan = BenchmarkCase.asRequested(
-                        Benchmarks.single(command, meter.session().console()))
+        ScenarioPlan plan = BenchmarkCase.asRequested(Benchmarks.single(command, meter.engines()::note))
                 .called(command.name());
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         ScenarioResult result = meter.measure(plan, printed);
-        Judged judged = succeeded(result, version);
-        if (judged.verdict() instanceof Verdict.NotComparable) {
+        if (result instanceof Failed failed) {
+            throw new LaunchException("with " + named(version) + " the program fails: " + failed.reason());
+        }
+        Judged judged = (Judged) result;
+        if (judged.verdict() instanceof Verdict.NotComparable verdict) {
+            List<String> obstacles = verdict.obstacles().stream()
+                    .flatMap(obstacle -> IncomparabilityFormatter.lines(obstacle, "").stream())
+                    .toList();
             throw LaunchException.notComparable(
                     "with " + named(version) + " only part of the work was counted, so the numbers"
-                            + " cannot be compared:\n" + String.join("\n", meter.obstacles(judged)));
+                            + " cannot be compared:\n" + String.join("\n", obstacles));
         }
         List<String> lines =
                 printed.toString(StandardCharsets.UTF_8).lines().distinct().toList();
@@ -216,7 +181,7 @@ public final class ReleaseMeasurements {
         List<String> classPath = new ArrayList<>(onRelease.classPath());
         if (!filled.sources().isEmpty()) {
             Path classes = classes(version);
-            new Compiler(meter.javaHome(), filled.plan().program().directory())
+            new Compiler(meter.engines().javaHome(), filled.plan().program().directory())
                     .compile(filled.sources(), classPath, classes, named(version), cleanup);
             // before what an earlier build may have left among the program's own classes
             classPath.add(jars.size(), classes.toString());

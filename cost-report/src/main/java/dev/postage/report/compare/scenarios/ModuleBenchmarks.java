@@ -2,11 +2,11 @@ package dev.postage.report.compare.scenarios;
 
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.tools.FileTree;
-import dev.postage.report.config.selection.Benchmarks;
-import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.config.selection.Benchmarks;
+import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Clock;

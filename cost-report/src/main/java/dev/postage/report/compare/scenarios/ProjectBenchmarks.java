@@ -1,10 +1,12 @@
 package dev.postage.report.compare.scenarios;
 
-import dev.postage.report.compare.sides.SideMeter;
-import dev.postage.report.compare.sides.BenchmarkComparison;
-import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.sides.BenchmarkComparison;
+import dev.postage.report.compare.sides.Side;
+import dev.postage.report.compare.sides.SideMeter;
+import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.document.ReportDocument;
@@ -13,31 +15,18 @@ import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Compares a project's JMH benchmarks with their cost at an earlier commit. For one use on one thread. */
-public final class ProjectBenchmarks {
-    private final Checkout checkout;
-    private final Commit base;
-    private final Commit now;
-    private final List<ScopedLimit> limits;
-    private final List<String> notes = new ArrayList<>();
-
-    /** @param limits in addition to those of the configured cases */
-    public ProjectBenchmarks(Checkout checkout, Commit base, Commit now, List<ScopedLimit> limits) {
-        this.checkout = checkout;
-        this.base = base;
-        this.now = now;
-        this.limits = limits;
-    }
-
-    /** Sentences about benchmarks that were not checked, or not run as they ask to be. */
-    public List<String> notes() {
-        return notes;
-    }
+/**
+ * Compares a project's JMH benchmarks with their cost at an earlier commit.
+ *
+ * @param limits the limits of the command line
+ * @param notes receives sentences about benchmarks that were not checked, or not run as they ask to be
+ */
+public record ProjectBenchmarks(
+        Checkout checkout, Commit base, Commit now, List<ScopedLimit> limits, List<String> notes) {
 
     /**
      * Measures the cases that the change can reach, and ends with the later commit: one report for each module that has any.
@@ -92,14 +81,10 @@ public final class ProjectBenchmarks {
         if (cases.isEmpty()) {
             return List.of();
         }
-        BenchmarkComparison comparison = new BenchmarkComparison(
-                meter.onNewest(checkout.jdks(module.name()), notes::add),
-                after.selection().orElseThrow().configuration(),
-                new BenchmarkComparison.Side(base.name(), before.cases(), () -> checkout.build(base)),
-                new BenchmarkComparison.Side(now.name(), cases, () -> checkout.build(now)),
-                limits);
-        List<ScenarioResult> results = comparison.results(List.of());
-        notes.addAll(comparison.notes());
-        return results;
+        Configuration configuration = after.selection().orElseThrow().configuration();
+        Side old = new Side(base.name(), configuration, before.cases(), () -> checkout.build(base));
+        Side present = new Side(now.name(), configuration, cases, () -> checkout.build(now));
+        return new BenchmarkComparison(meter.onNewest(checkout.jdks(module.name()), notes::add), old, present, notes)
+                .results(limits, List.of());
     }
 }

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * What the ordinary tests of a project cost at one commit.
  *
  * @param suites by the name of the module; without the modules in which no test ran
- * @param outcomes of the first run with the agent
+ * @param outcomes how the tests ended in the first run with the agent
  * @param excused the tests that failed in that run, but passed without the agent
- * @param recounted those of them that then passed with the agent and longer timeouts; their costs are from that run
+ * @param recounted the failed tests that then passed with the agent and longer timeouts; their costs are from that run
  * @param classes the main code of each module, including those without tests
  * @param troubles the modules whose tests could not be counted
  * @param build the first run
@@ -66,7 +66,7 @@ public record CountedSuites(
     }
 
     /**
-     * Those of the user's limits that apply to no test.
+     * Returns the user's limits that apply to no test.
      *
      * @throws LimitException if one is malformed
      */

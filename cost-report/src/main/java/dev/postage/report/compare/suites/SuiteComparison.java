@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Compares the ordinary tests of two commits, module by module, as {@code postage read} compares them with a baseline.
  *
  * @param base the name of the earlier commit
- * @param limits as the user wrote them; each applies in the modules that have a matching test
+ * @param limits the limits as the user wrote them; each applies in the modules that have a matching test
  * @param strict whether small growth fails too
  */
 public record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<String> limits, boolean strict) {

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * @param base the name of the earlier commit
  * @param countedBase empty if its counts came from the cache
  */
-public record SuiteComparisonNotes(String base, SavedSuites before, Optional<CountedSuites> countedBase, CountedSuites now) {
+public record SuiteComparisonNotes(
+        String base, SavedSuites before, Optional<CountedSuites> countedBase, CountedSuites now) {
     private static final int MAX_NAMED = 3;
     private static final int MAX_MESSAGE = 200;
 

@@ -1,11 +1,11 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.builds.TestSelection;
+import dev.postage.report.compare.git.Commit;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.launch.AgentJar;

@@ -39,7 +39,7 @@ public record BenchSettings(Optional<Integer> rounds, int runSeconds, int prefet
      * The number of messages that keeps the fastest loop busy for a run, between 50,000 and 5,000,000. For runs that
      * are shorter than usual, the minimum is 1,000.
      *
-     * @param perSecond of the fastest loop
+     * @param perSecond the message rate of the fastest loop
      */
     long messages(double perSecond) {
         long fewest = runSeconds < DEFAULT_SECONDS ? MIN_MESSAGES_IN_SHORT_RUNS : MIN_MESSAGES;

@@ -6,7 +6,7 @@ import java.util.List;
  * What the consumer reports about the broker, and which scenarios it can run there.
  *
  * @param product the broker's name for itself
- * @param version of the broker
+ * @param version the broker's version
  * @param client name and version of the client library
  * @param jdk the consumer's JDK
  * @param roundTripNs how long the broker takes to confirm a prefetch count
@@ -29,7 +29,7 @@ record Capabilities(
     /**
      * Loops to compare.
      *
-     * @param name of the comparison
+     * @param name the comparison's name
      * @param queue kind of its queues
      * @param bodyBytes size of each message's body
      * @param usual whether it is measured by default

@@ -5,11 +5,11 @@ package dev.postage.report.compare.throughput;
  *
  * @param date when measuring began, ISO 8601 in UTC
  * @param machine processors, memory and system
- * @param jdk of the consumer
+ * @param jdk the consumer's JDK
  * @param broker name and version
  * @param client name and version
- * @param classPathDigest of all the consumer's classes, SHA-256
- * @param commit of the repository, followed by {@code +} if it has uncommitted changes; empty outside a repository
+ * @param classPathDigest the SHA-256 of all the consumer's classes
+ * @param commit the current commit, followed by {@code +} if it has uncommitted changes; empty outside a repository
  * @param roundTripNs how long the broker takes to confirm a prefetch count
  * @param prefetch how many unacknowledged messages the consumer may have
  * @param runSeconds the minimum duration of a run
@@ -31,7 +31,7 @@ public record Conditions(
      *
      * @param processors how many the JVM may use
      * @param processor the processor model; empty if it is unknown
-     * @param memoryBytes of the machine
+     * @param memoryBytes the machine's memory
      * @param system name, version and architecture
      */
     public record Machine(int processors, String processor, long memoryBytes, String system) {}

@@ -27,7 +27,7 @@ public record Limit(
      * Judges the first loop.
      *
      * @param samples its runs, one or more
-     * @param roundTripNs of one request
+     * @param roundTripNs the duration of one request
      * @param prefetch how many unacknowledged messages the consumer may have
      */
     public static Limit of(List<Sample> samples, long roundTripNs, int prefetch) {

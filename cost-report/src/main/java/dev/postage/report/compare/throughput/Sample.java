@@ -9,7 +9,7 @@ package dev.postage.report.compare.throughput;
  * @param cpuNs processor time of the consumer's threads
  * @param busyNs how long the busiest stage of the loop ran or waited for a processor, and not for messages
  * @param allocatedBytes by the consumer's threads
- * @param collectionNs of the garbage collector
+ * @param collectionNs the time spent in the garbage collector
  * @param fedMessages how many were published while the consumer ran
  * @param feedingNs how long publishing them took, without pauses
  * @param lowestBacklog the shortest queue length seen before the feeder finished

@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * Loops that were compared.
  *
- * @param name of the scenario
+ * @param name the scenario's name
  * @param queue its kind of queue
  * @param bodyBytes size of each message's body
  * @param limit the bottleneck of the first loop
- * @param comparisons of the loops
+ * @param comparisons how the loops differ
  * @param loops starting with the loop that uses the bare client library
  */
 public record ScenarioResult(

@@ -1,6 +1,5 @@
 package dev.postage.report.compare.throughput;
 
-import dev.postage.report.cli.bench.BenchProgress;
 import dev.postage.report.launch.LaunchException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +22,7 @@ final class ThroughputBenchmark {
     private final Capabilities capabilities;
     private final BenchSettings settings;
     private final Ledger ledger;
-    private final BenchProgress progress;
+    private final ThroughputProgress progress;
     private final Set<String> warm = new HashSet<>();
     private int runs;
 
@@ -33,7 +32,11 @@ final class ThroughputBenchmark {
      * @param ledger receives each result immediately
      */
     public ThroughputBenchmark(
-            Testbed testbed, Capabilities capabilities, BenchSettings settings, Ledger ledger, BenchProgress progress) {
+            Testbed testbed,
+            Capabilities capabilities,
+            BenchSettings settings,
+            Ledger ledger,
+            ThroughputProgress progress) {
         this.testbed = testbed;
         this.capabilities = capabilities;
         this.settings = settings;

@@ -1,19 +1,14 @@
 package dev.postage.report.compare.throughput;
 
-import dev.postage.report.cli.bench.ThroughputWriter;
-import dev.postage.report.cli.bench.BenchProgress;
-import dev.postage.report.cli.session.Console;
-import dev.postage.report.config.selection.ScenarioSelection;
-import dev.postage.report.cli.session.Session;
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ThroughputPrograms;
+import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainJvm;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.RunningBroker;
-import dev.postage.report.launch.TempFolder;
 import dev.postage.report.launch.classpath.ClassPathDigest;
 import dev.postage.report.launch.process.ServiceProcess;
 import dev.postage.report.measure.Broker;
@@ -23,13 +18,15 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Starts the broker, the feeder and the consumer of a configuration, and measures their throughput.
  *
  * @param scenarios glob patterns for the kinds of queues; empty for the usual ones
  */
-public record ThroughputRun(BenchSettings settings, List<String> scenarios, Console console, Cleanup cleanup) {
+public record ThroughputRun(BenchSettings settings, List<String> scenarios, PlainJvm jvm, Cleanup cleanup) {
 
     /**
      * Measures. Whatever ends the command, the results so far are written exactly once before the process exits.
@@ -38,28 +35,30 @@ public record ThroughputRun(BenchSettings settings, List<String> scenarios, Cons
      * @throws LaunchException if a program or the broker fails
      * @throws IOException if the consumer's class path cannot be read
      */
-    public void measure(Configuration configuration, Optional<String> broker, ThroughputWriter writer)
+    public void measure(
+            Configuration configuration,
+            Optional<String> broker,
+            Supplier<ThroughputProgress> display,
+            Consumer<Results> writer)
             throws LaunchException, IOException, InterruptedException {
-        PlainJvm jvm =
-                new PlainJvm(Session.java(Optional.empty(), console), console.environment(), TempFolder.make(cleanup));
+
         Broker chosenBroker = ScenarioSelection.all(configuration).broker(broker);
         ThroughputPrograms programs = configuration
                 .throughput()
                 .orElseThrow(() -> new UsageException(
                         configuration.file() + " has no 'throughput' section. Add one with a consumer and a feeder"));
-        Testbed testbed = start(programs, chosenBroker, jvm);
+        Testbed testbed = start(programs, chosenBroker);
         Capabilities capabilities = testbed.capabilities();
         List<Capabilities.Scenario> chosen = chosen(capabilities.scenarios());
         Ledger ledger = new Ledger(conditions(capabilities, programs.consumer()));
         try (Cleanup.Held<Ledger> held =
-                        cleanup.hold(() -> ledger, done -> done.results().ifPresent(writer::write));
-                BenchProgress progress = new BenchProgress(console)) {
+                        cleanup.hold(() -> ledger, done -> done.results().ifPresent(writer));
+                ThroughputProgress progress = display.get()) {
             new ThroughputBenchmark(testbed, capabilities, settings, held.value(), progress).measure(chosen);
         }
     }
 
-    private Testbed start(ThroughputPrograms programs, Broker chosen, PlainJvm jvm)
-            throws LaunchException, InterruptedException {
+    private Testbed start(ThroughputPrograms programs, Broker chosen) throws LaunchException, InterruptedException {
         RunningBroker broker = chosen instanceof Broker.Own own
                 ? jvm.broker(own.name(), own.broker(), cleanup)
                 : RunningBroker.at(((Broker.Address) chosen).uri());

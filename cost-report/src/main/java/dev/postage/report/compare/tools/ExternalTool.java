@@ -1,6 +1,5 @@
 package dev.postage.report.compare.tools;
 
-import dev.postage.report.compare.git.Git;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +20,12 @@ import java.util.stream.Collectors;
  * @param missing the error message if it cannot be started
  */
 public record ExternalTool(Path directory, Map<String, String> variables, String missing) {
+
+    /** The variables that tie Git to one repository or command. Git sets them for its hooks, aliases and rebases. */
+    private static final Pattern GIT_VARIABLE = Pattern.compile(
+            "GIT_(DIR|COMMON_DIR|(IMPLICIT_)?WORK_TREE|NAMESPACE"
+                    + "|(INDEX|GRAFT|SHALLOW)_FILE|OBJECT_DIRECTORY|ALTERNATE_OBJECT_DIRECTORIES|QUARANTINE_PATH"
+                    + "|CONFIG(_PARAMETERS|_COUNT)?|NO_REPLACE_OBJECTS|REPLACE_REF_BASE|(INTERNAL_SUPER_)?PREFIX|.*_PATHSPECS)");
 
     public ExternalTool {
         variables = Map.copyOf(variables);
@@ -72,7 +78,7 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         // in a Git hook, these would make a build or a test that runs Git work on the user's repository
-        builder.environment().keySet().removeIf(Git.LOCAL_VARIABLE.asMatchPredicate());
+        builder.environment().keySet().removeIf(GIT_VARIABLE.asMatchPredicate());
         builder.environment().putAll(variables);
         try {
             return builder.start();

@@ -1,6 +1,5 @@
 package dev.postage.report.config.selection;
 
-import dev.postage.report.cli.session.Console;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Expectation;
@@ -12,11 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Makes the JMH benchmarks of a command line look like the scenarios of a configuration. */
 public final class Benchmarks {
-    /** As in a configuration. A program's time limit would let one benchmark that hangs hold up all others for too long. */
+    /** This is the default of a configuration. A program's time limit would let one benchmark that hangs hold up all others for too long. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
 
     /** Only for the commands that cannot give each case its own N. */
@@ -29,8 +29,8 @@ public final class Benchmarks {
      *
      * @throws UsageException if there are none or too many
      */
-    public static List<ScenarioPlan> cases(ScenarioPlan command, Console console) {
-        return selected(command, console, BenchmarkSuite::cases);
+    public static List<ScenarioPlan> cases(ScenarioPlan command, Consumer<String> notes) {
+        return selected(command, notes, BenchmarkSuite::cases);
     }
 
     /**
@@ -38,17 +38,17 @@ public final class Benchmarks {
      *
      * @throws UsageException if there are none or several
      */
-    public static ScenarioPlan single(ScenarioPlan command, Console console) {
+    public static ScenarioPlan single(ScenarioPlan command, Consumer<String> notes) {
         return BenchmarkSuite.isStartedBy(command.program())
-                ? selected(command, console, BenchmarkSuite::onlyCase)
+                ? selected(command, notes, BenchmarkSuite::onlyCase)
                 : command;
     }
 
-    private static <T> T selected(ScenarioPlan command, Console console, Function<BenchmarkSuite, T> choice) {
+    private static <T> T selected(ScenarioPlan command, Consumer<String> notes, Function<BenchmarkSuite, T> choice) {
         try {
             BenchmarkSuite suite = BenchmarkSuite.of(command);
             T chosen = choice.apply(suite);
-            suite.notes().forEach(console::note);
+            suite.notes().forEach(notes);
             return chosen;
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
@@ -61,10 +61,15 @@ public final class Benchmarks {
      * @param cases at least one
      */
     public static ScenarioSelection selection(List<ScenarioPlan> cases, Expectation expectation) {
+        return selection(cases, expectation, TIME_LIMIT);
+    }
+
+    /** Presents any programs as a configuration's scenarios, with a time limit for each run. */
+    public static ScenarioSelection selection(List<ScenarioPlan> cases, Expectation expectation, Duration timeLimit) {
         return ScenarioSelection.all(new Configuration(
                 cases.get(0).program().directory().resolve("postage.yaml"),
                 MESSAGES,
-                TIME_LIMIT,
+                timeLimit,
                 1,
                 Owners.standard(),
                 Map.of(),

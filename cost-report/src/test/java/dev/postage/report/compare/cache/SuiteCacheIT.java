@@ -1,20 +1,20 @@
 package dev.postage.report.compare.cache;
 
-import dev.postage.report.compare.suites.CountedSuites;
-import dev.postage.report.compare.suites.SavedSuites;
-import dev.postage.report.compare.suites.TestOutcomes;
-import dev.postage.report.compare.suites.ReportedTest;
-import dev.postage.report.compare.git.Commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.compare.builds.Adjustments;
 import dev.postage.report.compare.builds.BuildLog;
 import dev.postage.report.compare.builds.BuildResult;
-import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.GitShell;
+import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.libraries.Library;
-import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.ReportedTest;
+import dev.postage.report.compare.suites.SavedSuites;
+import dev.postage.report.compare.suites.TestOutcomes;
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.Secrets;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package dev.postage.report.compare.git;
 
-import dev.postage.report.compare.tools.ExternalTool;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.postage.report.compare.git;
 
-import dev.postage.report.compare.builds.TestSelection;
-import dev.postage.report.compare.builds.Build;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.postage.report.compare.builds.Build;
+import dev.postage.report.compare.builds.TestSelection;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Files;
 import java.nio.file.Path;

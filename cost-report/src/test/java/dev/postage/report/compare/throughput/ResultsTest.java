@@ -1,6 +1,5 @@
 package dev.postage.report.compare.throughput;
 
-import dev.postage.report.cli.bench.ThroughputPage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
+import dev.postage.report.cli.bench.ThroughputPage;
 import dev.postage.report.sample.Golden;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,0 +1,214 @@
+package dev.postage.report.compare.sides;
+
+import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.compare.sides.SideMeter.Task;
+import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.launch.BenchmarkCase;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.measure.LineRun;
+import dev.postage.report.measure.PlannedScenario;
+import dev.postage.report.measure.Request;
+import dev.postage.report.measure.RunSeries;
+import dev.postage.report.measure.StartupLines;
+import dev.postage.report.measure.heap.LeakFinder;
+import dev.postage.report.runs.OwnCode;
+import dev.postage.report.verdict.BlockedTimeCheck;
+import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.ScopedLimit;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Measures and judges two commits or releases, explains what grew from both call trees, and checks blocked time.
+ * Every step visits the earlier side first, so the later one stays active. For one use on one thread.
+ */
+public final class TwoSides {
+    /** Lines take two more JVMs each, and one regression tends to fail many cases. The rest still name methods. */
+    private static final int MAX_WITH_LINES = 10;
+
+    private final SideMeter meter;
+    private final Function<Side, RunSeries> series;
+    private final Side before;
+    private final Side after;
+    private final List<ScopedLimit> limits;
+    private final Map<String, Cost> earlier = new HashMap<>();
+
+    /** The results of both sides. Only the later side's verdicts mean anything. */
+    public record Reports(Report before, Report after) {}
+
+    /** @param limits the limits of the command line, which apply in addition to those of the cases */
+    public TwoSides(
+            SideMeter meter, Function<Side, RunSeries> series, Side before, Side after, List<ScopedLimit> limits) {
+        this.meter = meter;
+        this.series = series;
+        this.before = before;
+        this.after = after;
+        this.limits = limits;
+    }
+
+    /**
+     * Measures and compares all cases. A program that fails is a result.
+     *
+     * @param packages the packages whose lines are charged; empty for the program's own
+     * @throws LaunchException if a side cannot be activated, or fails while blocked time is being confirmed
+     */
+    public Reports compare(List<String> packages) throws LaunchException, IOException, InterruptedException {
+        Report old = measure(before, series.apply(before), plan -> plan);
+        earlier.putAll(costs(old));
+        Report now = measure(after, series.apply(after), plan -> plan);
+        Map<String, Judged> judged = conclude(costs(now), packages);
+        List<ScenarioResult> results = new ArrayList<>(now.results());
+        results.replaceAll(result -> result instanceof Judged ? judged.get(result.scenario()) : result);
+        return new Reports(old, new Report(results, false));
+    }
+
+    /** Compares one case that the caller has already counted on both sides, as a search of releases does. */
+    public Judged compare(Cost old, Cost now, List<String> packages)
+            throws LaunchException, IOException, InterruptedException {
+        String name = now.scenario().name();
+        earlier.put(name, old);
+        return conclude(Map.of(name, now), packages).get(name);
+    }
+
+    /** Judges counts alone. Without an earlier cost, the limits on growth are listed as unchecked. */
+    public static Judged judge(String base, Optional<Cost> old, Cost now, List<Limit> own, List<ScopedLimit> limits) {
+        Optional<BaselineFile> baseline = old.map(cost -> BaselineFile.of(base, List.of(cost)));
+        return BlockedTimeCheck.judgeCounts(baseline, now, old.isPresent() ? own : Limit.withDefaults(own), limits);
+    }
+
+    private Judged judge(Cost cost, List<Limit> own) {
+        return judge(before.name(), earlier(cost.scenario().name()), cost, own, limits);
+    }
+
+    private Optional<Cost> earlier(String name) {
+        return Optional.ofNullable(earlier.get(name));
+    }
+
+    private Map<String, Judged> conclude(Map<String, Cost> later, List<String> packages)
+            throws LaunchException, IOException, InterruptedException {
+        Map<String, Judged> results = new HashMap<>();
+        int explained = 0;
+        for (Cost cost : later.values()) {
+            Judged judged = judge(cost, after.limitsOf(cost));
+            if (series.apply(after).lines() == LineRun.ALWAYS || explained < MAX_WITH_LINES) {
+                explained += Culprits.mayExplain(judged) ? 1 : 0;
+                judged = explain(judged, packages);
+            }
+            results.put(judged.scenario(), judged);
+        }
+        BlockedTimeRuns.Counter repeat =
+                (side, change) -> costs(measure(side, series.apply(side).withLines(LineRun.NEVER), change));
+        new BlockedTimeRuns(before, after, limits, repeat)
+                .check(earlier, later)
+                .forEach((name, check) -> results.put(name, check.applyTo(results.get(name))));
+        return results;
+    }
+
+    private Judged explain(Judged counted, List<String> packages)
+            throws LaunchException, IOException, InterruptedException {
+        String name = counted.scenario();
+        if (earlier.containsKey(name)) {
+            earlier.put(name, withLines(before, earlier.get(name), counted, packages));
+        }
+        Cost cost = withLines(after, counted.cost(), counted, packages);
+        LineCosts both = cost.lines().after(earlier(name).map(Cost::lines).orElse(LineCosts.NONE));
+        Judged judged = judge(cost.withLines(both), after.limitsOf(cost));
+        ScenarioPlan plan = plan(after, cost);
+        return LeakFinder.isFor(judged)
+                ? rerun(
+                        after,
+                        cost,
+                        plan.isService() ? 1 : 2,
+                        (engine, progress) -> engine.withLeaks(judged, plan, progress))
+                : judged;
+    }
+
+    /** Adds the lines that the report will name. A superlinear cost names them even if no limit is broken. */
+    private Cost withLines(Side side, Cost cost, Judged judged, List<String> packages)
+            throws LaunchException, IOException, InterruptedException {
+        ScenarioPlan plan = plan(side, cost);
+        List<String> classes = packages.isEmpty() ? ownCode(cost) : packages;
+        boolean needed = Culprits.mayExplain(judged) || cost.sizes().isSuperlinear();
+        int runs =
+                (plan.hasDeliveryPoint() ? 1 : 2) * (1 + plan.sizes().smaller().size());
+        Task<LineCosts> lines = (engine, progress) -> engine.lines(plan, cost, classes, Owners.standard(), progress);
+        Cost steady = needed && series.apply(side).lines() != LineRun.ALWAYS
+                ? cost.withLines(rerun(side, cost, runs, lines))
+                : cost;
+        Task<LineCosts> cold = (engine, progress) -> StartupLines.measure(engine, plan, steady, classes, progress);
+        return StartupLines.areNeededFor(judged) ? steady.withLines(rerun(side, cost, 1, cold)) : steady;
+    }
+
+    /** The agent calls the unnamed package "-". */
+    private static List<String> ownCode(Cost cost) {
+        Stream<String> named = OwnCode.of(cost.runs().fingerprint()).prefixes().stream();
+        return Stream.concat(Stream.of("-"), named.sorted()).toList();
+    }
+
+    /** Runs that explain a cost are slower than those that count it, so they get at least a program's time limit. */
+    private <T> T rerun(Side side, Cost cost, int runs, Task<T> task)
+            throws LaunchException, IOException, InterruptedException {
+        Duration limit = Collections.max(List.of(side.configuration().timeLimit(), Engines.PROGRAM_TIME_LIMIT));
+        return meter.run(side.producing(List.of(cost)), limit, (engine, progress) -> {
+            progress.begins(runs);
+            return task.run(engine, progress);
+        });
+    }
+
+    private Report measure(Side side, RunSeries runs, UnaryOperator<ScenarioPlan> change)
+            throws LaunchException, IOException, InterruptedException {
+        if (side.cases().isEmpty()) {
+            side.activation().run();
+            return new Report(List.of(), false);
+        }
+        // a benchmark gets further JVMs only if its verdict is open, so the engine has to know its limits
+        boolean gated = BenchmarkCase.isOne(side.cases().get(0).plan());
+        Function<ConfiguredScenario, PlannedScenario> planner = each ->
+                new PlannedScenario(each.scenario(), change.apply(plan(each)), gated ? each.limits() : List.of());
+        Judge forMetrics = new Judge(Optional.empty(), limits);
+        return meter.run(side, side.configuration().timeLimit(), (engine, progress) -> {
+            Request request = side.selection().request(planner, runs, Optional.empty(), forMetrics, false);
+            return engine.report(request, gated ? this::judge : Judge.withoutBaseline()::judge, progress);
+        });
+    }
+
+    private ScenarioPlan plan(Side side, Cost cost) {
+        return plan(side.caseOf(cost)).withMetrics(MetricId.requested(cost.metrics()));
+    }
+
+    /** A benchmark runs as many operations as it did on the earlier side. */
+    private ScenarioPlan plan(ConfiguredScenario scenario) {
+        ScenarioPlan own = scenario.planned().plan();
+        ScenarioPlan plan =
+                meter.engines().timed(scenario.clock().map(own::timed).orElse(own));
+        return earlier(scenario.name())
+                .map(cost -> BenchmarkCase.following(plan, cost.figures().messages()))
+                .orElse(plan);
+    }
+
+    private static Map<String, Cost> costs(Report report) {
+        Map<String, Cost> costs = new LinkedHashMap<>();
+        report.judged().forEach(judged -> costs.put(judged.scenario(), judged.cost()));
+        return costs;
+    }
+}
