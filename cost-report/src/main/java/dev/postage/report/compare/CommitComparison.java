@@ -155,7 +155,7 @@ public final class CommitComparison {
             throw new LimitException(
                     unmatchedLimits.get(0), "matches no test. Use a pattern for package.Class.method or an endpoint");
         }
-        // once it is committed or merged, this is the base of the next comparison
+        // once it is committed or merged, the working tree is the base of the next comparison
         save(now, suites);
         Optional<SavedSuites> cached = cachedBase(suites);
         Optional<CountedSuites> counted = cached.isPresent()
@@ -220,7 +220,7 @@ public final class CommitComparison {
         return new SuiteCounter(checkout, commit, cache.classFolder(folder));
     }
 
-    /** A base that was not built has those of the working tree. */
+    /** A base that was not built is assumed to use the libraries of the working tree. */
     private Map<String, List<Jar>> libraries(Commit commit) {
         return checkout.libraries(commit).or(() -> checkout.libraries(now)).orElseThrow();
     }

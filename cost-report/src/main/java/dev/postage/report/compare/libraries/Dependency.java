@@ -6,7 +6,6 @@ import java.util.regex.Pattern;
 /**
  * A library at one version.
  *
- * @param library which one
  * @param version empty if a BOM or the other libraries of its group decide it
  */
 public record Dependency(Library library, String version) {

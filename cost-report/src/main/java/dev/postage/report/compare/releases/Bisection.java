@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Searches a range of releases for the one that changed what a message costs. */
-public final class Bisection {
-    private final ReleaseMeasurements releases;
-    private final Steps steps;
+public record Bisection(ReleaseMeasurements releases, Steps steps) {
 
     /** Is notified of each step of the search. */
     public interface Steps {
@@ -38,11 +36,6 @@ public final class Bisection {
         public boolean grew() {
             return to.compareTo(from) > 0;
         }
-    }
-
-    public Bisection(ReleaseMeasurements releases, Steps steps) {
-        this.releases = releases;
-        this.steps = steps;
     }
 
     /**

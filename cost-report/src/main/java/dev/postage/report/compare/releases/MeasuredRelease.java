@@ -8,7 +8,6 @@ import java.util.List;
 /**
  * A release of a library, and what the program cost with it.
  *
- * @param version the library's version
  * @param jars the library and its dependencies
  * @param plan how the program ran with them
  * @param cost what a message costs

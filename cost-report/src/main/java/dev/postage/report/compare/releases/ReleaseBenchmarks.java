@@ -1,15 +1,12 @@
 package dev.postage.report.compare.releases;
 
 import dev.postage.report.compare.libraries.ChangedPackages;
-import dev.postage.report.compare.libraries.Jar;
-import dev.postage.report.compare.libraries.JarChanges;
 import dev.postage.report.compare.sides.BenchmarkComparison;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -21,7 +18,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Compares JMH benchmarks between two releases of a library.
@@ -34,31 +30,24 @@ public record ReleaseBenchmarks(ReleaseMeasurements releases, boolean ownLength)
     /**
      * Measures all cases with both releases.
      *
-     * @param limits on the later release, in addition to the default limits
+     * @param limits the limits on the later release, in addition to the default limits
      * @throws LaunchException if a release cannot be downloaded, or no case can be measured
      */
     public ReportDocument compare(String before, String after, List<ScopedLimit> limits)
             throws LaunchException, IOException, InterruptedException {
-        List<Jar> oldJars = releases.jars(before);
-        List<Jar> newJars = releases.jars(after);
+        List<String> changed = ChangedPackages.between(releases.jars(before), releases.jars(after));
         ScenarioSelection old = cases(before);
         ScenarioSelection present = cases(after);
         List<String> unchecked = new ArrayList<>();
         BenchmarkComparison comparison = new BenchmarkComparison(
                 releases.meter(), releases.side(before, old), releases.side(after, present), unchecked);
-        List<ScenarioResult> results =
-                new ArrayList<>(comparison.results(limits, ChangedPackages.between(oldJars, newJars)));
+        List<ScenarioResult> results = new ArrayList<>(comparison.results(limits, changed));
         if (results.isEmpty()) {
             throw new LaunchException("nothing was measured. " + String.join(" ", unchecked));
         }
         results.addAll(new Judge(Optional.empty(), limits).unmatchedLimits(present.names()));
-        JarChanges changes = new JarChanges(oldJars, newJars);
-        List<String> named = List.of(oldJars.get(0).artifact(), newJars.get(0).artifact());
-        List<String> notes =
-                Stream.concat(changes.notes().stream(), unchecked.stream()).toList();
-        return new Account(ReportDocument.of(new Report(results, false))
-                        .of(new Upgrade(changes.list(named::contains), notes)))
-                .settled(false);
+        ReportDocument document = ReportDocument.of(new Report(results, false));
+        return new Account(document.of(releases.upgrade(before, after, unchecked))).settled(false);
     }
 
     private ScenarioSelection cases(String version) throws LaunchException, InterruptedException {

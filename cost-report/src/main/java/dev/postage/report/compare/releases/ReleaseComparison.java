@@ -1,7 +1,6 @@
 package dev.postage.report.compare.releases;
 
 import dev.postage.report.compare.libraries.ChangedPackages;
-import dev.postage.report.compare.libraries.JarChanges;
 import dev.postage.report.compare.libraries.Version;
 import dev.postage.report.compare.sides.Engines;
 import dev.postage.report.compare.sides.Side;
@@ -10,7 +9,6 @@ import dev.postage.report.compare.sides.TwoSides;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.verdict.Judged;
@@ -26,8 +24,6 @@ import java.util.Optional;
 /**
  * The comparison of two releases of a library. The default limits are today's, because both sides are measured now.
  *
- * @param before the earlier release
- * @param after the later one
  * @param document the later cost, with the earlier one as its baseline
  */
 public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, ReportDocument document) {
@@ -35,7 +31,7 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
     /**
      * Measures both releases.
      *
-     * @param limits on the later release, in addition to the default limits
+     * @param limits the limits on the later release, in addition to the default limits
      * @throws LaunchException when a release cannot be downloaded or measured
      */
     public static ReleaseComparison of(
@@ -57,8 +53,7 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
                 SideMeter.quickestSeries(present.plan(), meter.messages().deliveries());
         Judged judged = new TwoSides(meter, side -> repeat, side(releases, old), side(releases, present), limits)
                 .compare(old.cost(), present.cost(), ChangedPackages.between(old.jars(), present.jars()));
-        JarChanges changes = new JarChanges(old.jars(), present.jars());
-        List<String> notes = new ArrayList<>(changes.notes());
+        List<String> notes = new ArrayList<>();
         threads.note().ifPresent(notes::add);
         variants(new Version(releases.version(before)), new Version(releases.version(after)))
                 .ifPresent(notes::add);
@@ -66,14 +61,8 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
         notes.addAll(new ReleaseWarnings(old, present)
                 .sentences(judged.verdict() instanceof Verdict.Breach
                         || !ScenarioBooks.notices(judged).isEmpty()));
-        // the library comes first on the class path, under its new name if it was relocated
-        List<String> named =
-                List.of(old.jars().get(0).artifact(), present.jars().get(0).artifact());
-        Upgrade upgrade = new Upgrade(changes.list(named::contains), notes);
-        return new ReleaseComparison(
-                old,
-                present,
-                ReportDocument.of(new Report(List.of(judged), false)).of(upgrade));
+        ReportDocument document = ReportDocument.of(new Report(List.of(judged), false));
+        return new ReleaseComparison(old, present, document.of(releases.upgrade(before, after, notes)));
     }
 
     private static Side side(ReleaseMeasurements releases, MeasuredRelease release) {

@@ -2,6 +2,7 @@ package dev.postage.report.compare.releases;
 
 import dev.postage.report.compare.libraries.Dependency;
 import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.libraries.JarChanges;
 import dev.postage.report.compare.libraries.Library;
 import dev.postage.report.compare.libraries.Repositories;
 import dev.postage.report.compare.sides.Side;
@@ -10,6 +11,7 @@ import dev.postage.report.compare.tools.Compiler;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.IncomparabilityFormatter;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Cleanup;
@@ -82,11 +84,7 @@ public final class ReleaseMeasurements {
         return repositories.minors(most);
     }
 
-    /**
-     * The jars of a release and its dependencies.
-     *
-     * @throws LaunchException as {@link Repositories#jars}
-     */
+    /** Resolves the jars of a release and its dependencies, see {@link Repositories#jars}. */
     public List<Jar> jars(String version) throws LaunchException, InterruptedException {
         if (!resolved.containsKey(version)) {
             resolved.put(version, repositories.jars(version));
@@ -94,11 +92,7 @@ public final class ReleaseMeasurements {
         return resolved.get(version);
     }
 
-    /**
-     * Measures two releases, and keeps the number of messages that suits both for all further measurements.
-     *
-     * @throws LaunchException as {@link #release}
-     */
+    /** Measures two releases, and keeps the number of messages that suits both for all further measurements. */
     void chooseMessages(String first, String last) throws LaunchException, InterruptedException {
         release(first);
         release(last);
@@ -121,6 +115,17 @@ public final class ReleaseMeasurements {
             measured.put(version, measure(version));
         }
         return measured.get(version);
+    }
+
+    /** Describes the jars that differ between two releases, followed by these notes. */
+    Upgrade upgrade(String before, String after, List<String> notes) throws LaunchException, InterruptedException {
+        JarChanges changes = new JarChanges(jars(before), jars(after));
+        // the library comes first on the class path, under its new name if it was relocated
+        List<String> named =
+                List.of(jars(before).get(0).artifact(), jars(after).get(0).artifact());
+        List<String> all = new ArrayList<>(changes.notes());
+        all.addAll(notes);
+        return new Upgrade(changes.list(named::contains), all);
     }
 
     SideMeter meter() {
@@ -168,11 +173,7 @@ public final class ReleaseMeasurements {
         return new MeasuredRelease(version, jars, plan, judged.cost(), lines);
     }
 
-    /**
-     * How the program runs with a release, for which it is prepared and compiled.
-     *
-     * @throws LaunchException if that fails
-     */
+    /** Prepares and compiles the program for a release, and returns how it runs. */
     public ScenarioPlan plan(String version) throws LaunchException, InterruptedException {
         ClientProgram filled = program.with(version(version));
         List<Jar> jars = jars(version);

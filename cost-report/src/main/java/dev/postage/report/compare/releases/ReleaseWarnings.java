@@ -13,16 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Warns that a program may do different work with two releases, or that counts cannot explain a slowdown. */
-final class ReleaseWarnings {
+record ReleaseWarnings(MeasuredRelease before, MeasuredRelease after) {
     private static final int LONGEST = 200;
-
-    private final MeasuredRelease before;
-    private final MeasuredRelease after;
-
-    ReleaseWarnings(MeasuredRelease before, MeasuredRelease after) {
-        this.before = before;
-        this.after = after;
-    }
 
     /**
      * One sentence for each warning.

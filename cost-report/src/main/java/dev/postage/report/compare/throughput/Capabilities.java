@@ -29,7 +29,6 @@ record Capabilities(
     /**
      * Loops to compare.
      *
-     * @param name the comparison's name
      * @param queue kind of its queues
      * @param bodyBytes size of each message's body
      * @param usual whether it is measured by default

@@ -6,7 +6,6 @@ import java.util.Optional;
 /**
  * The results of one loop. Values that summarise several runs are medians.
  *
- * @param name the loop's name
  * @param bestPerSecond the rate of the fastest run
  * @param medianPerSecond the median rate
  * @param worstPerSecond the rate of the slowest run

@@ -5,7 +5,6 @@ import java.util.List;
 /**
  * Loops that were compared.
  *
- * @param name the scenario's name
  * @param queue its kind of queue
  * @param bodyBytes size of each message's body
  * @param limit the bottleneck of the first loop

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public record ExternalTool(Path directory, Map<String, String> variables, String missing) {
 
     /** The variables that tie Git to one repository or command. Git sets them for its hooks, aliases and rebases. */
-    private static final Pattern GIT_VARIABLE = Pattern.compile(
+    public static final Pattern GIT_VARIABLE = Pattern.compile(
             "GIT_(DIR|COMMON_DIR|(IMPLICIT_)?WORK_TREE|NAMESPACE"
                     + "|(INDEX|GRAFT|SHALLOW)_FILE|OBJECT_DIRECTORY|ALTERNATE_OBJECT_DIRECTORIES|QUARANTINE_PATH"
                     + "|CONFIG(_PARAMETERS|_COUNT)?|NO_REPLACE_OBJECTS|REPLACE_REF_BASE|(INTERNAL_SUPER_)?PREFIX|.*_PATHSPECS)");

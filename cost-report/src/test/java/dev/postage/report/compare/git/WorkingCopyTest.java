@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.compare.builds.TestSelection;
+import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,7 +207,7 @@ final class WorkingCopyTest {
     void knowsEveryVariableThatTiesGitToARepository() throws Exception {
         assertThat(sh(".", "git rev-parse --local-env-vars").lines())
                 .isNotEmpty()
-                .allMatch(Git.LOCAL_VARIABLE.asMatchPredicate());
+                .allMatch(ExternalTool.GIT_VARIABLE.asMatchPredicate());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.postage.report.compare.sides;
 
-import dev.postage.report.measure.MessageCount;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.TestConsole;
@@ -11,6 +10,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.lines.CallTrees;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.measure.LineRun;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
@@ -55,7 +55,7 @@ final class TwoSidesIT {
             assertThat(Culprits.of(judged).lines())
                     .singleElement()
                     .satisfies(
-                            line -> assertThat(Metric.OBJECTS.of(line.counts())).isEqualTo(20 * 100));
+                            line -> assertThat(Metric.BYTES.of(line.counts())).isEqualTo(20 * 48 * 100));
         }
     }
 
