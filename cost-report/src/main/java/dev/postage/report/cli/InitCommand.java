@@ -1,6 +1,5 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.cli.init.ConfigurationStarter;
 import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.LoadOptions;
 import dev.postage.report.cli.options.MetricIdConverter;

@@ -1,2 +1,2 @@
-/** Compares two commits or releases, and prints nothing. {@link CommitComparison} is the place to start. */
+/** Compares two commits or releases, and prints nothing. {@link BranchComparison} is the place to start. */
 package dev.postage.report.compare;

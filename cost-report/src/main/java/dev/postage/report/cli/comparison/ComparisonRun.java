@@ -1,21 +1,16 @@
 package dev.postage.report.cli.comparison;
 
 import dev.postage.report.baseline.RecordedTree;
+import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.ConsoleProgress;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.Invocation;
-import dev.postage.report.cli.session.Progress;
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.cli.session.SizedTrees;
-import dev.postage.report.compare.CommitComparison;
-import dev.postage.report.compare.CommitMessages;
-import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.BranchComparison;
 import dev.postage.report.compare.builds.CommitOptions;
-import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.BaseChoice;
-import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.releases.Bisection;
 import dev.postage.report.compare.releases.ClientProgram;
 import dev.postage.report.compare.releases.MeasuredRelease;
@@ -27,19 +22,14 @@ import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
-import dev.postage.report.document.Upgrade;
-import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.launch.TempFolder;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.TreeShape;
-import dev.postage.report.measure.runner.ResultCache;
 import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.measure.timing.Subject;
 import dev.postage.report.verdict.ExitCode;
@@ -47,7 +37,6 @@ import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -173,52 +162,21 @@ public record ComparisonRun(
 
     /**
      * Compares the project in the working directory with another of its commits.
-     *
-     * @throws ConfigurationException if its configuration is invalid
-     * @throws LimitException if a limit cannot apply
-     * @throws LaunchException if a side cannot be built or measured
-     * @throws IOException if a file cannot be read or written
+     * It throws as {@link BranchComparison#compare} does.
      */
     public int compareWithCommit(BaseChoice choice, CommitOptions options)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
-        Cleanup cleanup = session.cleanup();
-        Path folder = TempFolder.make(cleanup).toRealPath();
-        Progress.Activity activity = session.console().progress().begin("reading the repository");
-        WorkingCopy repository = new WorkingCopy(session.console().directory(), folder, cleanup);
-        repository.include(options.included());
-        Commit now = new Commit("the working tree", repository.snapshot(outputs(folder), session.console()::note));
-        BaseChoice.Base chosen = choice.choose(repository, now.hash());
-        session.console().err().println("Comparing the working tree with " + chosen.description());
-        Commit base = new Commit(chosen.name(), chosen.hash());
-        CommitMessages accepting = CommitMessages.of(repository.messagesSince(base.hash()));
-        accepting.warnings().forEach(session.console()::note);
-        SuiteCache cache = new SuiteCache(repository, session.console().environment(), session.console()::note);
-        Checkout checkout = new Checkout(repository, folder, options, cleanup, activity::describe);
-        CommitComparison comparison = new CommitComparison(checkout, base, now, options, cache, folder);
+        Console console = session.console();
+        BranchComparison comparison = new BranchComparison(
+                console.directory(),
+                console.environment(),
+                writer.destinations(),
+                session.cleanup(),
+                base -> console.err().println("Comparing the working tree with " + base),
+                console.progress().begin("reading the repository")::describe);
         SideMeter meter = new SideMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);
-        ReportDocument report =
-                comparison.compare(meter, typed.running("init", "--help").toString());
-        return write(
-                new Account(withNotes(chosen.notes(), accepting.applyTo(report))).settled(options.requireChecked()));
-    }
-
-    /** The real paths of what this command writes, which is no part of the user's change. */
-    private List<Path> outputs(Path scratch) throws IOException {
-        List<Path> all = new ArrayList<>(writer.destinations());
-        new ResultCache(session.console().environment()).root().ifPresent(all::add);
-        List<Path> real = new ArrayList<>(List.of(scratch));
-        for (Path path : all) {
-            real.add(path.toFile().getCanonicalFile().toPath());
-        }
-        return real;
-    }
-
-    /** The notes on the base come first, because a failure has room for only a few notes. */
-    private static ReportDocument withNotes(List<String> notes, ReportDocument report) {
-        Upgrade upgrade = report.upgrade().orElseThrow();
-        List<String> all = new ArrayList<>(notes);
-        all.addAll(upgrade.notes());
-        return report.of(new Upgrade(upgrade.jars(), all));
+        return write(comparison.compare(
+                choice, options, meter, typed.running("init", "--help").toString()));
     }
 
     private int write(ReportDocument comparison) throws IOException {

@@ -1,4 +1,4 @@
-package dev.postage.report.cli.init;
+package dev.postage.report.config.starter;
 
 import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.cost;

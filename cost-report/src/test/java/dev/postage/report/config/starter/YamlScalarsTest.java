@@ -1,4 +1,4 @@
-package dev.postage.report.cli.init;
+package dev.postage.report.config.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.postage.report.cli.init;
+package dev.postage.report.config.starter;
 
 import dev.postage.report.launch.CommandSecrets;
 import dev.postage.report.launch.Load;

@@ -1,4 +1,4 @@
-package dev.postage.report.cli.init;
+package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
@@ -7,6 +7,7 @@ import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.config.starter.StarterConfiguration;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.files.OutputFile;

@@ -1,4 +1,4 @@
-package dev.postage.report.cli.init;
+package dev.postage.report.config.starter;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
@@ -28,14 +28,14 @@ import java.util.stream.IntStream;
  * @param clock the clock that the user chose, if any
  * @param costs the results, from which the limits are derived; a service's endpoints come before its total
  */
-record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> clock, List<Cost> costs) {
+public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> clock, List<Cost> costs) {
     /** For programs that might exceed the default time limit. */
     private static final String TIME_LIMIT = "10min";
 
     private static final int MAX_IN_LINE = 4;
 
     /** @param slow whether a run takes so long that the usual time limit may be too short */
-    String text(boolean slow) {
+    public String text(boolean slow) {
         List<String> lines = new ArrayList<>(List.of(
                 "# Cost limits per message. 'postage check' measures the scenarios and fails if a limit is"
                         + " broken.",
@@ -92,7 +92,7 @@ record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Clock> cl
     }
 
     /** The variables that the file refers to in place of possible secrets. */
-    List<String> variables() {
+    public List<String> variables() {
         SecretVariables settings = new SecretVariables(plan.program(), plan.sizes());
         var unused = load(settings);
         return settings.names();

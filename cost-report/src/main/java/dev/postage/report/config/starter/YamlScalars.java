@@ -1,4 +1,4 @@
-package dev.postage.report.cli.init;
+package dev.postage.report.config.starter;
 
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,2 +1,2 @@
 /** Writes a first {@code postage.yaml} for {@code postage init}. */
-package dev.postage.report.cli.init;
+package dev.postage.report.config.starter;

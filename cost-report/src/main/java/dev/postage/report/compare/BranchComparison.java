@@ -1,0 +1,85 @@
+package dev.postage.report.compare;
+
+import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.cache.SuiteCache;
+import dev.postage.report.compare.git.BaseChoice;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.sides.SideMeter;
+import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.TempFolder;
+import dev.postage.report.measure.runner.ResultCache;
+import dev.postage.report.verdict.LimitException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Compares a working tree with its base, from choosing that commit to settling the exit code.
+ *
+ * @param directory a folder in the user's repository
+ * @param outputs the files that the command writes, which are no part of the user's change
+ * @param chosenBase is told how the base was chosen, before anything is built
+ * @param steps is told what is being built or tested
+ */
+public record BranchComparison(
+        Path directory,
+        Map<String, String> environment,
+        List<Path> outputs,
+        Cleanup cleanup,
+        Consumer<String> chosenBase,
+        Consumer<String> steps) {
+
+    /**
+     * Returns the final report, in which the costs that commit messages accept are waived.
+     *
+     * @param setupHelp a command that explains how to write a first scenario
+     * @throws ConfigurationException if a {@code postage.yaml} is invalid
+     * @throws LimitException if a limit cannot apply
+     * @throws LaunchException if there is no base, or a side cannot be built or measured
+     */
+    public ReportDocument compare(BaseChoice choice, CommitOptions options, SideMeter meter, String setupHelp)
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
+        Path folder = TempFolder.make(cleanup).toRealPath();
+        WorkingCopy repository = new WorkingCopy(directory, folder, cleanup);
+        repository.include(options.included());
+        Commit now = new Commit("the working tree", repository.snapshot(excluded(folder), meter.engines()::note));
+        BaseChoice.Base chosen = choice.choose(repository, now.hash());
+        chosenBase.accept(chosen.description());
+        Commit base = new Commit(chosen.name(), chosen.hash());
+        CommitMessages accepting = CommitMessages.of(repository.messagesSince(base.hash()));
+        accepting.warnings().forEach(meter.engines()::note);
+        SuiteCache cache = new SuiteCache(repository, environment, meter.engines()::note);
+        Checkout checkout = new Checkout(repository, folder, options, cleanup, steps);
+        ReportDocument report =
+                new CommitComparison(checkout, base, now, options, cache, folder).compare(meter, setupHelp);
+        return new Account(withNotes(chosen.notes(), accepting.applyTo(report))).settled(options.requireChecked());
+    }
+
+    private List<Path> excluded(Path scratch) throws IOException {
+        List<Path> all = new ArrayList<>(outputs);
+        new ResultCache(environment).root().ifPresent(all::add);
+        List<Path> real = new ArrayList<>(List.of(scratch));
+        for (Path path : all) {
+            real.add(path.toFile().getCanonicalFile().toPath());
+        }
+        return real;
+    }
+
+    /** The notes on the base come first, because a failure has room for only a few notes. */
+    private static ReportDocument withNotes(List<String> notes, ReportDocument report) {
+        Upgrade upgrade = report.upgrade().orElseThrow();
+        List<String> all = new ArrayList<>(notes);
+        all.addAll(upgrade.notes());
+        return report.of(new Upgrade(upgrade.jars(), all));
+    }
+}
