@@ -4,6 +4,7 @@ import dev.postage.report.cost.lines.CallSites;
 import dev.postage.report.cost.lines.CallTrees;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.MeasuredLine;
+import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param smallerSizes the lines at each size but the largest, over the messages of its sample; empty unless they explain a curve
  * @param system the {@link SystemWork} in the steady cost
  * @param calls the trees that the lines come from, to compare with those of another version
+ * @param waste the avoidable work in the steady cost
  */
 public record LineCosts(
         List<MeasuredLine> lines,
@@ -35,7 +37,8 @@ public record LineCosts(
         Optional<Leaks> leaks,
         Map<Long, List<MeasuredLine>> smallerSizes,
         Counts system,
-        CallTrees calls) {
+        CallTrees calls,
+        List<Waste> waste) {
     /** The run was not made. */
     public static final LineCosts NONE = new LineCosts(List.of(), Map.of(), List.of(), Optional.empty());
 
@@ -48,7 +51,7 @@ public record LineCosts(
     /** Lines without the holders of a leak. */
     public LineCosts(
             List<MeasuredLine> lines, Map<String, Counts> owners, List<MeasuredLine> cold, Optional<String> problem) {
-        this(lines, owners, cold, problem, Optional.empty(), Map.of(), Counts.ZERO, CallTrees.NONE);
+        this(lines, owners, cold, problem, Optional.empty(), Map.of(), Counts.ZERO, CallTrees.NONE, List.of());
     }
 
     /** The lines of a steady cost that was counted with the agent's option {@code lines}. */
@@ -61,12 +64,14 @@ public record LineCosts(
                 Optional.empty(),
                 Map.of(),
                 SystemWork.in(tree),
-                CallTrees.NONE);
+                CallTrees.NONE,
+                List.of());
     }
 
     /** These lines, and those of a cold start that was counted in the same way. */
     public LineCosts withCold(CallTree tree) {
-        return new LineCosts(lines, owners, LineCollector.linesOf(tree), problem, leaks, smallerSizes, system, calls);
+        return new LineCosts(
+                lines, owners, LineCollector.linesOf(tree), problem, leaks, smallerSizes, system, calls, waste);
     }
 
     /** These lines, and their call trees. */
@@ -82,17 +87,22 @@ public record LineCosts(
     }
 
     private LineCosts with(CallTrees trees) {
-        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, trees);
+        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, trees, waste);
     }
 
     /** These lines, and the holders of the retained memory. */
     public LineCosts withLeaks(Leaks found) {
-        return new LineCosts(lines, owners, cold, problem, Optional.of(found), smallerSizes, system, calls);
+        return new LineCosts(lines, owners, cold, problem, Optional.of(found), smallerSizes, system, calls, waste);
     }
 
     /** These lines, and those at the smaller sizes. */
     public LineCosts withSmallerSizes(Map<Long, List<MeasuredLine>> bySize) {
-        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system, calls);
+        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system, calls, waste);
+    }
+
+    /** These lines, and the waste in them. */
+    public LineCosts withWaste(List<Waste> found) {
+        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, found);
     }
 
     /** The run failed for this reason. */

@@ -6,6 +6,7 @@ import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param problem why the lines could not be measured
  * @param leaks what holds the retained memory; empty unless a limit on it is broken
  * @param startup the lines behind a cold start that has a notice, or that broke a limit along with the steady cost
+ * @param advice the work that could be avoided, most expensive first
  */
 public record SourceLines(
         Culprits culprits,
@@ -34,7 +36,8 @@ public record SourceLines(
         boolean oldBaseline,
         Optional<String> problem,
         Optional<Leaks> leaks,
-        Optional<Culprits> startup) {
+        Optional<Culprits> startup,
+        @OmittedIfEmpty List<Waste> advice) {
     private static final int MAX_BY_INSTRUCTIONS = 10;
     private static final int MAX_BY_OTHER_METRIC = 3;
 
@@ -48,7 +51,7 @@ public record SourceLines(
             Map<String, Counts> ownersByCaller,
             boolean oldBaseline,
             Optional<String> problem) {
-        this(culprits, costliest, ownersByCaller, oldBaseline, problem, Optional.empty(), Optional.empty());
+        this(culprits, costliest, ownersByCaller, oldBaseline, problem, Optional.empty(), Optional.empty(), List.of());
     }
 
     /** Empty unless the lines were measured, or that was tried. */
@@ -65,7 +68,8 @@ public record SourceLines(
                                 .isPresent(),
                         lines.problem(),
                         lines.leaks(),
-                        startup(judged)));
+                        startup(judged),
+                        lines.waste()));
     }
 
     private static Optional<Culprits> startup(Judged judged) {

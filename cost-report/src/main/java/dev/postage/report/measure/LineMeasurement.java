@@ -48,7 +48,8 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
             CallTree tree = tree(cost, cost.figures().messages(), classes);
             return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
                     .withCalls(CallSites.of(tree, classes), CallSites.NONE)
-                    .withSmallerSizes(smallerSizes(cost, classes));
+                    .withSmallerSizes(smallerSizes(cost, classes))
+                    .withWaste(new WasteSearch(runs.plan().program()).in(tree, cost));
         } catch (LaunchException e) {
             runs.listener().warning("The source lines could not be measured: " + e.getMessage());
             return LineCosts.failed(e.getMessage());

@@ -59,10 +59,21 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
             LoadRound round = ServiceRounds.checked(lastFullRound(snapshots));
             SizeRounds smaller = SizeRounds.of(sizes, snapshots);
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
+            WasteSearch waste = new WasteSearch(plan.program());
+            // the total would repeat the waste of the other rows
+            Predicate<Judged> repeats = row -> rows.size() > 1 && rowOf(row).isTotal();
             return rows.stream()
                     .map(row -> wanted.test(row)
                             ? LineRun.apply(
-                                    lines(rowOf(row), round, withBackground, owners)
+                                    lines(
+                                                    rowOf(row),
+                                                    round,
+                                                    withBackground,
+                                                    tree -> LineCosts.of(tree, owners)
+                                                            .withWaste(
+                                                                    repeats.test(row)
+                                                                            ? List.of()
+                                                                            : waste.in(tree, row.cost())))
                                             .withSmallerSizes(smaller.lines(rowOf(row))),
                                     row,
                                     judge)
@@ -80,7 +91,8 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
         return judged.cost().serviceRow().orElseThrow();
     }
 
-    static LineCosts lines(ServiceRow row, LoadRound round, boolean withBackground, Owners owners) {
+    static LineCosts lines(
+            ServiceRow row, LoadRound round, boolean withBackground, Function<CallTree, LineCosts> reader) {
         if (row.isEndpoint() && !round.rows().contains(row.name())) {
             return LineCosts.failed("the load did not reach this endpoint again");
         }
@@ -91,7 +103,7 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
         if (2 * withPaths.total().instructions() < tree.total().instructions()) {
             return LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
         }
-        return LineCosts.of(LineMeasurement.priced(round.after().process(), withPaths), owners);
+        return reader.apply(LineMeasurement.priced(round.after().process(), withPaths));
     }
 
     /**

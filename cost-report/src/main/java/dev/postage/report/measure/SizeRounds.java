@@ -2,6 +2,7 @@ package dev.postage.report.measure;
 
 import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.cost.lines.MeasuredLine;
@@ -89,7 +90,8 @@ record SizeRounds(SortedMap<Long, LoadRound> bySize) {
         if (row.isEndpoint()) {
             bySize.forEach((size, round) -> lines.put(
                     size,
-                    ServicePaths.lines(row, round, false, Owners.standard()).lines()));
+                    ServicePaths.lines(row, round, false, tree -> LineCosts.of(tree, Owners.standard()))
+                            .lines()));
         }
         return lines;
     }

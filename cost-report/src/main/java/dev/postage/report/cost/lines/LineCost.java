@@ -55,7 +55,8 @@ public record LineCost(
         return with(description, counts.retaining(labels), mostlyAt.map(other -> other.retaining(labels)));
     }
 
-    LineCost with(String otherDescription, Counts otherCounts, Optional<LineCost> otherLine) {
+    /** This line with another description and cost. */
+    public LineCost with(String otherDescription, Counts otherCounts, Optional<LineCost> otherLine) {
         return new LineCost(className, method, file, line, otherDescription, otherCounts, otherLine, callers, callees);
     }
 

@@ -55,7 +55,7 @@ public final class FieldWriters {
         });
     }
 
-    private static ClassNode parse(byte[] file) {
+    static ClassNode parse(byte[] file) {
         try {
             ClassNode type = new ClassNode();
             new ClassReader(file).accept(type, ClassReader.SKIP_FRAMES);

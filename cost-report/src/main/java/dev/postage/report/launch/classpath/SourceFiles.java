@@ -62,6 +62,20 @@ public final class SourceFiles {
         return candidates.size() == 1 ? Optional.of(relative(candidates.get(0))) : Optional.empty();
     }
 
+    /** The lines of the file that {@link #find} finds; empty if there is none, or if it cannot be read. */
+    public List<String> lines(String className, String fileName) {
+        Optional<Path> file = find(className, fileName).map(root::resolve);
+        try {
+            return file.isEmpty()
+                    ? List.of()
+                    : new String(Files.readAllBytes(file.get()), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
     private Optional<Path> above(Predicate<Path> wanted) {
         return Project.ancestors(directory).filter(wanted).findFirst();
     }

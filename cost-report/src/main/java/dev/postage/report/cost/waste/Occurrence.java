@@ -1,0 +1,37 @@
+package dev.postage.report.cost.waste;
+
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A match of a rule, before its threshold is applied. Numbers are totals of all messages.
+ *
+ * @param place the line to change
+ * @param payer the line that does the work
+ */
+record Occurrence(LineCost place, LineCost payer, String problem, String remedy, long times, Counts cost) {
+
+    Occurrence(LineCost place, String problem, String remedy, long times, Counts cost) {
+        this(place, place, problem, remedy, times, cost);
+    }
+
+    /** Matches on different call paths are one finding if their keys are equal. */
+    List<Object> key() {
+        return List.of(place, payer, problem);
+    }
+
+    Occurrence plus(Occurrence other) {
+        return new Occurrence(place, payer, problem, remedy, times + other.times, cost.plus(other.cost));
+    }
+
+    Waste asWaste(WasteRule rule, long messages) {
+        long each = Math.round((double) times / messages);
+        String description = problem + (each > 1 ? ", " + each + " times per message" : " for each message");
+        Optional<LineCost> elsewhere = Optional.of(payer).filter(line -> !line.equals(place));
+        return new Waste(
+                rule.id(), place.with(description, Items.removedFrom(cost).positivePart(), elsewhere), remedy);
+    }
+}

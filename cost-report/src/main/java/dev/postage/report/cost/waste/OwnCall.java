@@ -1,0 +1,120 @@
+package dev.postage.report.cost.waste;
+
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.lines.LineCollector;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * A call in the program's own code, on one call path. Counts are totals of all messages.
+ *
+ * @param caller the nearest such call above it
+ * @param parent the index of its caller in the tree, which the other calls of this invocation share
+ * @param runs how often it was made
+ * @param inclusive the cost of everything below it
+ * @param frames the methods of libraries and the JDK below it, down to the next call of the program's own
+ */
+record OwnCall(
+        Optional<OwnCall> caller,
+        int parent,
+        MethodKey method,
+        SourceSite site,
+        long runs,
+        Counts inclusive,
+        List<Frame> frames) {
+
+    /** @param depth 1 for the method that is called; 0 for the call itself, at which some metrics are counted */
+    record Frame(MethodKey method, int depth, Counts self, Counts inclusive) {}
+
+    /** The calls in a tree that was counted with the agent's option {@code lines}. */
+    static List<OwnCall> in(CallTree tree) {
+        List<Counts> inclusive = tree.inclusive();
+        List<OwnCall> all = new ArrayList<>();
+        List<Optional<OwnCall>> payers = new ArrayList<>();
+        int[] depths = new int[inclusive.size()];
+        for (int i = 0; i < depths.length; i++) {
+            CallTree.Call call = tree.calls().get(i);
+            Optional<OwnCall> payer = call.caller() < 0 ? Optional.empty() : payers.get(call.caller());
+            Optional<SourceSite> site = SourceSite.in(call.method().descriptor());
+            if (site.isPresent()) {
+                MethodKey method = new MethodKey(
+                        call.method().className(),
+                        call.method().name(),
+                        SourceSite.removeFrom(call.method().descriptor()));
+                // a call is a stretch of one instruction
+                payer = Optional.of(new OwnCall(
+                        payer,
+                        call.caller(),
+                        method,
+                        site.get(),
+                        call.self().instructions(),
+                        inclusive.get(i),
+                        new ArrayList<>()));
+                payer.filter(own -> own.runs > 0 && !own.site.callee().isEmpty())
+                        .ifPresent(all::add);
+            } else if (payer.isPresent()) {
+                depths[i] = depths[call.caller()] + 1;
+            }
+            if (payer.isPresent()) {
+                payer.get().frames.add(new Frame(call.method(), depths[i], call.self(), inclusive.get(i)));
+            }
+            payers.add(payer);
+        }
+        return all;
+    }
+
+    /** The method that it calls, without its package: {@code String#matches}. */
+    String callee() {
+        return site.callee().substring(site.callee().lastIndexOf('.') + 1);
+    }
+
+    boolean calls(Pattern callee) {
+        return callee.matcher(callee()).matches();
+    }
+
+    /** Its cost without that of the program's own code further down. */
+    Counts cost() {
+        return frames.stream().map(Frame::self).reduce(Counts.ZERO, Counts::plus);
+    }
+
+    /** The outermost of its frames that pass a test. */
+    List<Frame> outermost(Predicate<Frame> test) {
+        List<Frame> found = new ArrayList<>();
+        int inside = Integer.MAX_VALUE;
+        for (Frame frame : frames) {
+            if (frame.depth > 0 && frame.depth <= inside) {
+                inside = test.test(frame) ? frame.depth : Integer.MAX_VALUE;
+                if (inside == frame.depth) {
+                    found.add(frame);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** For {@code super(...)} and {@code this(...)}, the call that creates the object; otherwise this call. */
+    OwnCall outsideConstructors() {
+        boolean chained =
+                site.callee().equals(SourceSite.SUPER) || site.callee().equals(SourceSite.THIS);
+        return chained ? caller.map(OwnCall::outsideConstructors).orElse(this) : this;
+    }
+
+    /** Its line, without a cost. */
+    LineCost place() {
+        return new LineCost(
+                method.className(),
+                LineCollector.sourceName(method.name()),
+                site.file(),
+                site.line(),
+                "",
+                Counts.ZERO,
+                Optional.empty());
+    }
+}

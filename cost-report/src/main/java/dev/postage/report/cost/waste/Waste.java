@@ -1,0 +1,32 @@
+package dev.postage.report.cost.waste;
+
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.runs.Glob;
+import java.util.stream.Stream;
+
+/**
+ * Work that a message could do without. It is advice, and never affects a verdict.
+ *
+ * @param rule the {@linkplain WasteRule#id() rule} that found it
+ * @param line the line to change. Its description says what is wasteful, and its counts are those of the wasteful work
+ *     in all messages. For a loop, it also names the line that makes the calls
+ * @param remedy what to do, as a sentence
+ */
+public record Waste(String rule, LineCost line, String remedy) {
+
+    /** The line that pays for the work. */
+    public LineCost payer() {
+        return line.mostlyAt().orElse(line);
+    }
+
+    /** Whether a pattern such as {@code Orders.java:32}, {@code Orders#find} or {@code shop.legacy.*} covers it. */
+    public boolean isAt(Glob place) {
+        return Stream.of(line, payer())
+                .flatMap(each -> Stream.of(
+                        each.file() + ":" + each.line(),
+                        each.position(),
+                        each.className() + "#" + each.method(),
+                        each.className().replaceFirst(".*\\.", "") + "#" + each.method()))
+                .anyMatch(place::matches);
+    }
+}

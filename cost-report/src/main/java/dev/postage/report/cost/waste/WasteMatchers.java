@@ -1,0 +1,186 @@
+package dev.postage.report.cost.waste;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Matches each {@link WasteRule} against the calls of one tree. Counts are totals of all messages. */
+record WasteMatchers(
+        List<OwnCall> calls, Counts total, long messages, BiFunction<MethodKey, Integer, Set<Integer>> argumentLines) {
+    static final int MIN_REPEATS = 3;
+    static final int TINY_BYTES = 128;
+
+    /** An exception further down is the library's own business, which the caller can rarely avoid. */
+    private static final int MAX_THROW_DEPTH = 8;
+
+    /** Checking the level takes a few dozen instructions, and logging even to a queue takes hundreds. */
+    private static final int MAX_DISABLED_INSTRUCTIONS = 150;
+
+    private static final Pattern THROWABLE = Pattern.compile(".*(Exception|Error|Throwable)");
+    private static final Pattern BATCH = Pattern.compile(".*#(.*[bB]atch.*|flush|next)");
+    private static final Pattern LOGGING =
+            Pattern.compile(".*Log(ger)?#(trace|debug|info|warn|fine|finer|finest|config|log)[fv]?");
+    private static final Pattern FORMATTING = Pattern.compile(
+            "concat|StringBu(ild|ff)er#.*|String#valueOf|.*#(format|formatted|join|toJson|\\w*(to|To|As)\\w*String)(\\$default)?");
+    private static final Pattern RAW_IO =
+            Pattern.compile("java\\.n?io\\..*#(read|write|print|append|flush|format|newLine)\\w*");
+
+    Stream<Occurrence> rebuiltObjects() {
+        return Reusable.ALL.stream().flatMap(kind -> kind.builtBy(calls));
+    }
+
+    Stream<Occurrence> exceptions() {
+        return calls.stream()
+                .filter(call -> call.inclusive().extra("exceptions.frames") > 0)
+                .flatMap(call -> call.outermost(WasteMatchers::createsException).stream()
+                        .map(frame -> exception(call.outsideConstructors(), frame)));
+    }
+
+    private static boolean createsException(OwnCall.Frame frame) {
+        return frame.depth() <= MAX_THROW_DEPTH
+                && frame.method().name().equals("<init>")
+                && frame.inclusive().extra("exceptions.frames") > 0
+                && THROWABLE.matcher(frame.method().className()).matches();
+    }
+
+    private static Occurrence exception(OwnCall call, OwnCall.Frame constructor) {
+        boolean own = constructor.depth() == 1 && call.callee().endsWith("#<init>");
+        String type = own
+                ? call.callee().replace("#<init>", "")
+                : SourceNames.withoutPackage(constructor.method().className());
+        return new Occurrence(
+                call.place(),
+                (own ? "creates a new " : "throws and catches ") + type,
+                own ? "Return a value instead, or omit the stack trace." : "Test for this case before the call.",
+                constructor.inclusive().extra("exceptions"),
+                constructor.inclusive());
+    }
+
+    Stream<Occurrence> callsInLoops() {
+        return calls.stream()
+                .filter(call -> call.runs() >= MIN_REPEATS * messages && !call.calls(BATCH))
+                .flatMap(call -> inLoop(call, "sql.statements", "runs SQL", "Use one query or batch for all rows.")
+                        .or(() -> inLoop(call, "http.calls", "sends a request", "Ask for all items in one request."))
+                        .or(() -> inLoop(call, "socket.roundtrips", "waits for a peer", "Batch or pipeline the calls."))
+                        .stream());
+    }
+
+    private Optional<Occurrence> inLoop(OwnCall call, String metric, String problem, String remedy) {
+        long times = Math.min(call.runs(), call.cost().extra(metric));
+        // a call that only now and then reaches its peer is already batched or cached
+        if (times < MIN_REPEATS * messages || MIN_REPEATS * times < call.runs()) {
+            return Optional.empty();
+        }
+        return loopAround(call)
+                .map(OwnCall::place)
+                .map(loop -> new Occurrence(
+                        loop,
+                        call.place(),
+                        problem + " in the loop around " + loop.file() + ":" + loop.line(),
+                        remedy,
+                        times,
+                        call.cost()));
+    }
+
+    /** The innermost call on the path that runs at least twice for each invocation of its method. */
+    private Optional<OwnCall> loopAround(OwnCall call) {
+        return Stream.iterate(Optional.of(call), Optional::isPresent, each -> each.flatMap(OwnCall::caller))
+                .map(Optional::orElseThrow)
+                .filter(each -> each.runs()
+                        >= 2
+                                * Math.max(
+                                        messages,
+                                        each.caller().map(OwnCall::runs).orElse(0L)))
+                .findFirst();
+    }
+
+    Stream<Occurrence> unusedLogMessages() {
+        return byInvocation(calls.stream())
+                .flatMap(invocation -> invocation.stream()
+                        .filter(log -> log.calls(LOGGING)
+                                && log.inclusive().instructions() <= MAX_DISABLED_INSTRUCTIONS * log.runs())
+                        // the program's own logger may be that cheap even when it keeps the message
+                        .filter(log ->
+                                log.inclusive().instructions() == log.cost().instructions())
+                        .map(log -> unusedMessage(log, invocation)));
+    }
+
+    private Occurrence unusedMessage(OwnCall log, List<OwnCall> invocation) {
+        Set<Integer> lines = argumentLines.apply(log.method(), log.site().line());
+        Counts cost = invocation.stream()
+                .filter(call ->
+                        call.calls(FORMATTING) && lines.contains(call.site().line()))
+                .map(OwnCall::inclusive)
+                .reduce(Counts.ZERO, Counts::plus);
+        return new Occurrence(
+                log.place(),
+                "formats text for a disabled logger",
+                "Pass the values as arguments, or check the level first.",
+                log.runs(),
+                cost);
+    }
+
+    Stream<Occurrence> unbufferedIo() {
+        return byInvocation(calls.stream()
+                        .filter(call -> RAW_IO.matcher(call.site().callee()).matches()))
+                .flatMap(invocation -> Stream.of(
+                        tiny(
+                                invocation,
+                                "file.writes",
+                                "file.bytes.written",
+                                total.extra("file.syncs"),
+                                "writes a few bytes"),
+                        tiny(
+                                invocation,
+                                "socket.writes",
+                                "socket.bytes.written",
+                                total.extra("socket.roundtrips"),
+                                "sends a few bytes"),
+                        tiny(
+                                invocation,
+                                "file.reads",
+                                "file.bytes.read",
+                                total.extra("file.operations"),
+                                "reads a few bytes")))
+                .flatMap(Optional::stream);
+    }
+
+    /** @param needed how many of the operations a buffer could not save, as each sync or reply needs its own */
+    private Optional<Occurrence> tiny(
+            List<OwnCall> invocation, String operations, String bytes, long needed, String problem) {
+        List<OwnCall> involved = invocation.stream()
+                .filter(call -> call.cost().extra(operations) > 0)
+                .toList();
+        Counts cost = involved.stream().map(OwnCall::cost).reduce(Counts.ZERO, Counts::plus);
+        long times = cost.extra(operations);
+        return involved.stream()
+                .max(Comparator.comparingLong(call -> call.cost().extra(operations)))
+                .filter(any ->
+                        times >= MIN_REPEATS * Math.max(messages, needed) && cost.extra(bytes) <= TINY_BYTES * times)
+                .map(call -> new Occurrence(
+                        call.place(),
+                        problem + " with a system call",
+                        operations.endsWith("reads") ? "Buffer the stream." : "Buffer the stream, and flush it once.",
+                        times,
+                        cost));
+    }
+
+    /** Groups the calls that one method makes on one call path. */
+    private static Stream<List<OwnCall>> byInvocation(Stream<OwnCall> some) {
+        return some
+                .collect(Collectors.groupingBy(
+                        call -> Map.entry(call.parent(), call.method()), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream();
+    }
+}

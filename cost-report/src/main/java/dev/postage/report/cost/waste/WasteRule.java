@@ -1,0 +1,101 @@
+package dev.postage.report.cost.waste;
+
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.TimeEstimate;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** The kinds of waste. The manual's table is generated from this one. */
+public enum WasteRule {
+    REBUILT_OBJECT(
+            "rebuilt-object",
+            "Your code builds something reusable for each message: a pattern, mapper, format, parser, factory, client, connection or thread pool.",
+            WasteMatchers::rebuiltObjects),
+    ROUTINE_EXCEPTION(
+            "routine-exception",
+            "Your code, or a method that it calls, throws an exception with a stack trace for each message that succeeds.",
+            WasteMatchers::exceptions),
+    CALL_IN_LOOP(
+            "call-in-loop",
+            "A loop repeats one call that runs SQL, sends an HTTP request or waits for a peer, at least "
+                    + WasteMatchers.MIN_REPEATS + " times per message.",
+            WasteMatchers::callsInLoops),
+    UNUSED_LOG_MESSAGE(
+            "unused-log-message",
+            "Your code formats a message for a logger that discards it.",
+            WasteMatchers::unusedLogMessages),
+    UNBUFFERED_IO(
+            "unbuffered-io",
+            "A method writes to a file or socket, or reads a file, at least " + WasteMatchers.MIN_REPEATS
+                    + " times per message, with up to " + WasteMatchers.TINY_BYTES + " bytes at a time.",
+            WasteMatchers::unbufferedIo);
+
+    /** Waste must take one part in this many of the instructions or of the estimated time. */
+    private static final long MIN_SHARE = 100;
+
+    /** It must also take this many instructions or nanoseconds per message. */
+    private static final long MIN_COST = 100;
+
+    private final String id;
+    private final String description;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a method reference has no state
+    private final Function<WasteMatchers, Stream<Occurrence>> matcher;
+
+    WasteRule(String id, String description, Function<WasteMatchers, Stream<Occurrence>> matcher) {
+        this.id = id;
+        this.description = description;
+        this.matcher = matcher;
+    }
+
+    /**
+     * Applies all rules, and returns the most expensive waste first.
+     *
+     * @param tree the steady cost, counted with the agent's option {@code lines}
+     * @param messages how many the tree covers; at least 1
+     * @param argumentLines the lines of a method that compute the arguments of the calls in one of its lines
+     */
+    public static List<Waste> findIn(
+            CallTree tree, long messages, BiFunction<MethodKey, Integer, Set<Integer>> argumentLines) {
+        WasteMatchers matchers = new WasteMatchers(OwnCall.in(tree), tree.total(), messages, argumentLines);
+        return Stream.of(values())
+                .flatMap(rule -> rule.find(matchers))
+                .sorted(Comparator.comparingLong(waste -> -waste.line().counts().instructions()))
+                .toList();
+    }
+
+    private Stream<Waste> find(WasteMatchers tree) {
+        Map<List<Object>, Occurrence> sums = new LinkedHashMap<>();
+        matcher.apply(tree).forEach(each -> sums.merge(each.key(), each, Occurrence::plus));
+        return sums.values().stream()
+                // anything rarer is probably a cache miss or a real error
+                .filter(each -> 10 * each.times() >= 9 * tree.messages())
+                .filter(each -> matters(each, tree, Counts::instructions)
+                        || matters(each, tree, counts -> counts.extra(TimeEstimate.LABEL)))
+                .map(each -> each.asWaste(this, tree.messages()));
+    }
+
+    private static boolean matters(Occurrence waste, WasteMatchers tree, ToLongFunction<Counts> metric) {
+        return metric.applyAsLong(waste.cost())
+                >= Math.max(metric.applyAsLong(tree.total()) / MIN_SHARE, MIN_COST * tree.messages());
+    }
+
+    /** The name in JSON, which never changes. */
+    public String id() {
+        return id;
+    }
+
+    /** When the rule applies, as a sentence. */
+    public String description() {
+        return description;
+    }
+}
