@@ -16,12 +16,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The cost of a scenario by the code that asked for it. All counts are totals over the messages of the steady cost.
  *
  * @param culprits the lines behind a broken limit
- * @param costliest the lines that cost most in each metric
+ * @param costliest the lines that cost most in each metric, and those that pay for waste
  * @param ownersByCaller the cost by owner, with the work of the JDK charged to its callers
  * @param oldBaseline whether the scenario is compared with a baseline that has no lines
  * @param problem why the lines could not be measured
@@ -85,12 +88,16 @@ public record SourceLines(
                 // an allocation takes few instructions, and should still describe its line
                 .map(line -> line.cost(counts -> counts.instructions() + counts.bytes()))
                 .toList();
-        return cost.metrics().stream()
+        Set<String> wasteful = cost.lines().waste().stream()
+                .map(waste -> waste.payer().position())
+                .collect(Collectors.toSet());
+        Stream<LineCost> largest = cost.metrics().stream()
                 .flatMap(metric -> all.stream()
                         .filter(line -> metric.of(line.counts())
                                 > Math.max(0, metric.of(cost.figures().steady()) / NEGLIGIBLE))
                         .sorted(Comparator.comparingLong(line -> -metric.of(line.counts())))
-                        .limit(metric == Metric.INSTRUCTIONS ? MAX_BY_INSTRUCTIONS : MAX_BY_OTHER_METRIC))
+                        .limit(metric == Metric.INSTRUCTIONS ? MAX_BY_INSTRUCTIONS : MAX_BY_OTHER_METRIC));
+        return Stream.concat(largest, all.stream().filter(line -> wasteful.contains(line.position())))
                 .distinct()
                 .sorted(Comparator.comparingLong(line -> -line.counts().instructions()))
                 .toList();

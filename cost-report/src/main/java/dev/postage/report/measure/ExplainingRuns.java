@@ -25,6 +25,7 @@ record ExplainingRuns(RunnerFactory runners, Cleanup cleanup, Listener listener)
     List<ScenarioResult> ofPrograms(
             Request request, List<ScenarioResult> results, BiFunction<Cost, List<Limit>, Judged> judge)
             throws InterruptedException {
+        PreviewListener.inform(listener, results);
         List<WorkerPool.Job<ExplainingRuns, ScenarioResult>> jobs = new ArrayList<>();
         for (ScenarioResult result : results) {
             PlannedScenario planned = request.scenarios().get(jobs.size());

@@ -73,6 +73,7 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
                 Cost cost = Cost.of(Scenario.of(row.scenario(), Expectation.OPEN), measurements, request.owners());
                 judged.add(judge.apply(first.smaller().addedTo(cost, plan.sizes(), listener), planned.limitsOf(cost)));
             }
+            PreviewListener.inform(listener, judged);
             List<ScenarioResult> results = new ArrayList<>(new ServicePaths(runners, call, plan, listener)
                     .withLines(
                             judged, request, !consumers.isEmpty(), cost -> judge.apply(cost, planned.limitsOf(cost))));

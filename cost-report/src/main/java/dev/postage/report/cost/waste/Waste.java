@@ -19,6 +19,12 @@ public record Waste(String rule, LineCost line, String remedy) {
         return line.mostlyAt().orElse(line);
     }
 
+    /** What is wasteful, as a sentence without its full stop. */
+    public String problem() {
+        String text = line.description();
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+
     /** Whether a pattern such as {@code Orders.java:32}, {@code Orders#find} or {@code shop.legacy.*} covers it. */
     public boolean isAt(Glob place) {
         return Stream.of(line, payer())

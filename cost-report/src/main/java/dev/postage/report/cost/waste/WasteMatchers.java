@@ -125,7 +125,7 @@ record WasteMatchers(
         return new Occurrence(
                 log.place(),
                 "formats text for a disabled logger",
-                "Pass the values as arguments, or check the level first.",
+                "Use placeholders, or check the level first.",
                 log.runs(),
                 cost);
     }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 record Screen(int columns, int rows, Detail detail) {
     static final Screen UNLIMITED = new Screen(Integer.MAX_VALUE, Integer.MAX_VALUE, Detail.ALL);
 
-    private static final int COLUMNS = 120;
+    static final int COLUMNS = 120;
     private static final int LINES = 25;
     private static final int LINES_PER_FURTHER_FAILURE = 12;
     private static final int LINES_OF_ENDING = 7;
@@ -127,7 +127,7 @@ record Screen(int columns, int rows, Detail detail) {
     int shown(int entries, String noun) {
         int limits = detail.compareTo(Detail.FEW_LIMITS) >= 0 ? FEWEST_LIMITS : rows > 1 ? USUAL_LIMITS : USUAL_ROWS;
         int most = noun.equals(Content.BROKEN_LIMIT) ? Math.max(rows, limits) : rows;
-        return entries - 1 <= most ? entries : most;
+        return entries - 1 <= most || noun.equals(Content.SOURCE_LINE) ? entries : most;
     }
 
     /** Breaks printable text into lines that fit after an indent of so many columns. */

@@ -10,8 +10,11 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.ReportSections;
 import dev.postage.report.document.section.comparison.HistorySection;
 import dev.postage.report.document.section.comparison.RenewalSection;
+import dev.postage.report.document.section.scenario.CostSection;
+import dev.postage.report.document.section.scenario.ExpensiveLines;
 import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.verdict.BaselineUpdate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -20,6 +23,9 @@ import java.util.Set;
  * and changes nothing else.
  */
 public final class TerminalReport {
+    private static final int SCREEN_LINES = 35;
+    private static final int FEWEST_SOURCE_LINES = 3;
+
     private TerminalReport() {}
 
     /** What went wrong or else the cost table, then any caveats, and a summary as the last line. */
@@ -27,7 +33,27 @@ public final class TerminalReport {
         return render(report, coloured, Verbosity.BRIEF);
     }
 
-    /** The same, with as much detail as asked for. */
+    /** The report with as many of the most expensive source lines as fit on one screen, or with all if it is verbose. */
+    public static String withLines(ReportDocument report, boolean coloured, boolean verbose) {
+        String text = render(
+                report, coloured, new Verbosity(verbose, false, verbose ? Integer.MAX_VALUE : Verbosity.USUAL_LINES));
+        for (int lines = Verbosity.USUAL_LINES - 1;
+                !verbose && lines >= FEWEST_SOURCE_LINES && text.lines().count() > SCREEN_LINES;
+                lines--) {
+            text = render(report, coloured, new Verbosity(false, false, lines));
+        }
+        return text;
+    }
+
+    /** The start of {@link #withLines} that is known before the lines are: the main table, or else the empty string. */
+    public static String preview(ReportDocument report, boolean coloured) {
+        String table = new TerminalWriter(coloured)
+                .write(List.of(CostSection.of(report, Prominence.LEAD, true)))
+                .text();
+        return ReportSections.failures(report) == 0 && render(report, coloured).startsWith(table) ? table : "";
+    }
+
+    /** The report with as much detail as asked for. */
     public static String render(ReportDocument report, boolean coloured, Verbosity verbosity) {
         Page page = ReportSections.forTerminal(report, verbosity);
         long failures = ReportSections.failures(report);
@@ -38,9 +64,12 @@ public final class TerminalReport {
                 .filter(section -> section.prominence() != Prominence.DECISION)
                 .filter(section -> shown.contains(section.prominence().inTerminal()))
                 .toList();
-        List<Section> decisions = page.sections().stream()
-                .filter(section -> section.prominence() == Prominence.DECISION)
-                .toList();
+        List<Section> decisions = new ArrayList<>(page.sections());
+        decisions.removeIf(section -> section.prominence() != Prominence.DECISION);
+        if (verbosity.lines() > 0) {
+            // the user asked for the lines, so a failure must not crowd them out
+            decisions.add(0, new ExpensiveLines(report).forTerminal(verbosity.lines()));
+        }
         boolean oneScreen =
                 ReportSections.comparesCommits(report) && report.measured().isEmpty();
         return (failures == 0 && !oneScreen && !(report.hasOnlySuites() && ReportSections.hasNotices(report)))

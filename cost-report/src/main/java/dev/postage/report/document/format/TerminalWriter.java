@@ -92,7 +92,11 @@ public final class TerminalWriter {
     private void table(Table table, String indent) {
         int rows = table.rows().size();
         int shown = table.isRuled() ? rows : screen.shown(rows, table.noun());
-        new TextTable(table.firstRows(shown).withoutEmptyColumns(), screen.columns() - indent.length(), this::paint)
+        new TextTable(
+                        table.firstRows(shown).withoutEmptyColumns(),
+                        (table.noun().equals(Content.SOURCE_LINE) ? Screen.COLUMNS : screen.columns())
+                                - indent.length(),
+                        this::paint)
                 .lines()
                 .forEach(row -> line(indent + row));
         omitted(rows - shown, table.noun(), indent);

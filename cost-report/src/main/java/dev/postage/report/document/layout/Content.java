@@ -9,6 +9,9 @@ public final class Content {
     /** The noun of the lists and tables that a failure shortens last. */
     public static final String BROKEN_LIMIT = "broken limit";
 
+    /** The noun of a table that has already been cut to size. */
+    public static final String SOURCE_LINE = "source line";
+
     /** The noun of a list of sentences. */
     public static final String NOTE = "note";
 

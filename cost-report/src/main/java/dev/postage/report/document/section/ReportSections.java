@@ -18,6 +18,7 @@ import dev.postage.report.document.section.diagnosis.ThreadGrowth;
 import dev.postage.report.document.section.diagnosis.UnjudgedSections;
 import dev.postage.report.document.section.scenario.BreakdownSection;
 import dev.postage.report.document.section.scenario.CostSection;
+import dev.postage.report.document.section.scenario.ExpensiveLines;
 import dev.postage.report.document.section.scenario.OtherMetrics;
 import dev.postage.report.document.section.scenario.OwnerSection;
 import dev.postage.report.document.section.scenario.ReferenceSections;
@@ -53,10 +54,13 @@ public final class ReportSections {
             ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity, boolean withRest) {
         List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report, failures(report) == 0)));
         sections.addAll(notices(report, verbosity));
+        if (withRest && report.upgrade().isEmpty()) {
+            sections.add(new ExpensiveLines(report).forPage(leadIf(failures(report) == 0)));
+        }
         Overview overview = new Overview(report, comparesCommits(report) && !verbosity.verbose());
         sections.addAll(overview.notes(Notes.warnings(report)));
         if (!report.hasOnlySuites()) {
-            sections.addAll(scenarios(report, flameLinks, verbosity.verbose()));
+            sections.addAll(scenarios(report, flameLinks, verbosity));
         }
         boolean passed = failures(report) == 0;
         sections.addAll(overview.failures(SuiteFailures.of(report, verbosity)));
@@ -95,7 +99,8 @@ public final class ReportSections {
     }
 
     private static List<Section> scenarios(
-            ReportDocument report, Function<String, List<Text>> flameLinks, boolean verbose) {
+            ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity) {
+        boolean verbose = verbosity.verbose();
         boolean tableLeads = !hasBreach(report) && !report.measured().isEmpty();
         boolean comparisonLeads = failures(report) == 0 && ComparisonSection.canLead(report);
         List<Section> sections = new ArrayList<>(List.of(FailureSection.of(report, verbose)));
@@ -104,8 +109,8 @@ public final class ReportSections {
                 ThreadGrowth.withinLimits(report),
                 SizeSections.formulas(report, leadIf(tableLeads)),
                 ComparisonSection.of(report, leadIf(comparisonLeads)),
-                CostSection.of(report, leadIf(tableLeads && !comparisonLeads)),
-                OtherMetrics.repeatedStatements(report)
+                CostSection.of(report, leadIf(tableLeads && !comparisonLeads), verbosity.isCrowded()),
+                OtherMetrics.repeatedStatements(report, verbosity.isCrowded())
                         .toUntitledSection("Repeated SQL statements", Prominence.FINDING),
                 TimingSection.of(report),
                 FailureSection.details(report)));

@@ -51,7 +51,7 @@ public final class TestSections {
         Content content = new Content();
         report.measured().forEach(measured -> content.add(result(report, measured, verbose)));
         report.measured().forEach(measured -> content.indented(GrowthSections.notices(measured)));
-        content.indented(OtherMetrics.repeatedStatements(report)
+        content.indented(OtherMetrics.repeatedStatements(report, false)
                 .items(Tone.WARNING, ServerTestNotes.notes(report))
                 .add(Notes.warnings(report)));
         List<Section> sections = new ArrayList<>(List.of(content.toUntitledSection("Result", Prominence.LEAD)));

@@ -74,7 +74,8 @@ public final class LineSections {
         return brokeOnlyRetained(measured) ? "Lines that allocate the retained types:" : "Your most expensive lines:";
     }
 
-    private static Optional<String> whyNone(SourceLines lines) {
+    /** Why there are no lines; empty if there are some. */
+    public static Optional<String> whyNone(SourceLines lines) {
         return lines.problem()
                 .map(problem -> "The run that finds the source lines failed: " + problem)
                 .or(() -> lines.costliest().isEmpty() ? Optional.of(NO_LINES) : Optional.empty());

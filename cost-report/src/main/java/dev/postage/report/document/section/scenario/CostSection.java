@@ -43,11 +43,11 @@ public final class CostSection {
                 .anyMatch(measured -> measured.steady().has(MetricId.time()));
     }
 
-    public static Section of(ReportDocument report, Prominence prominence) {
+    public static Section of(ReportDocument report, Prominence prominence, boolean crowded) {
         return new Content()
                 .gap()
                 .add(new CostSection(report).table())
-                .add(OtherMetrics.of(report))
+                .add(crowded ? OtherMetrics.essential(report) : OtherMetrics.of(report))
                 .toSection("What one message costs", Tone.STRONG, prominence)
                 .withRemark(remark(report));
     }

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.document.ItemCost;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Cell;
@@ -36,6 +37,12 @@ public final class OtherMetrics {
                 .filter(part -> !part.isEmpty())
                 .forEach(part -> content.gap().add(part));
         return content;
+    }
+
+    /** Only the metrics that the user asked for. */
+    static Content essential(ReportDocument report) {
+        Content requested = requested(report);
+        return requested.isEmpty() ? requested : new Content().gap().add(requested);
     }
 
     private static Content notable(ReportDocument report) {
@@ -111,17 +118,31 @@ public final class OtherMetrics {
     }
 
     /** The SQL statements that look like an N+1 query, which deserve attention even within the limits. */
-    public static Content repeatedStatements(ReportDocument report) {
+    public static Content repeatedStatements(ReportDocument report, boolean withAdvice) {
         return ofEach(
                 report,
                 measured -> ItemTables.BRIEF.costs(
                         measured.metricDetails().items().stream()
                                 // a whole service adds up several endpoints, each of which may run a statement once
                                 .filter(item -> item.likelyNPlusOne() && !ServiceRows.sumsUpRows(report, measured))
+                                .filter(item -> !withAdvice || !isAdvised(measured))
                                 .filter(item ->
                                         !MetricFormatter.broken(measured).contains(item.metric()))
                                 .toList(),
                         measured.metrics()));
+    }
+
+    /** Whether the advice on loops accounts for all repeated statements. */
+    private static boolean isAdvised(Measured measured) {
+        long inLoops = measured.sourceLines().stream()
+                .flatMap(lines -> lines.advice().stream())
+                .mapToLong(waste -> waste.line().counts().extra("sql.statements"))
+                .sum();
+        return inLoops
+                >= measured.metricDetails().items().stream()
+                        .filter(ItemCost::likelyNPlusOne)
+                        .mapToLong(item -> item.steady().difference())
+                        .sum();
     }
 
     /** @param verbose whether every item is listed, and not only the first SQL statements and retained types */

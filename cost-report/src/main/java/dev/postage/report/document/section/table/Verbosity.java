@@ -5,8 +5,9 @@ package dev.postage.report.document.section.table;
  *
  * @param verbose whether a terminal also shows the details, and shortens nothing
  * @param allTests whether the main table of a suite has every test, and not only the most expensive ones
+ * @param lines how many of the most expensive source lines a terminal shows; 0 for none
  */
-public record Verbosity(boolean verbose, boolean allTests) {
+public record Verbosity(boolean verbose, boolean allTests, int lines) {
     /** The environment variable that stands for {@code --verbose} in builds and tests, if it is {@code true}. */
     public static final String VARIABLE = "POSTAGE_VERBOSE";
 
@@ -15,6 +16,19 @@ public record Verbosity(boolean verbose, boolean allTests) {
 
     /** The default. */
     public static final Verbosity BRIEF = new Verbosity(false, false);
+
+    /** A report first tries to fit this many source lines on one screen. */
+    public static final int USUAL_LINES = 12;
+
+    /** Without source lines. */
+    public Verbosity(boolean verbose, boolean allTests) {
+        this(verbose, allTests, 0);
+    }
+
+    /** Whether the source lines need the room of the further metrics. */
+    public boolean isCrowded() {
+        return lines > 0 && lines < USUAL_LINES;
+    }
 
     /** How many tests a table lists. */
     public int maxTests() {

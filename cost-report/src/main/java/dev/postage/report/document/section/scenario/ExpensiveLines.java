@@ -1,0 +1,187 @@
+package dev.postage.report.document.section.scenario;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SourceLines;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.diagnosis.LineSections;
+import dev.postage.report.document.section.table.ServiceRows;
+import dev.postage.report.document.text.PlainText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Answers "where does it go?" with the user's most expensive lines, and says which of them are waste. */
+public final class ExpensiveLines {
+    private static final String TITLE = "Your most expensive lines";
+    private static final int MAX_PER_SCENARIO = 6;
+    private static final long MIN_PERCENT = 2;
+    private static final long NOTABLE_PERCENT = 10;
+
+    private final ReportDocument report;
+    private final List<Measured> scenarios;
+
+    /** All lines worth showing: first those with advice, then the top line of each scenario, and so on. */
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** @param rank the position among the lines of its scenario, from 0 */
+    private record Entry(Measured scenario, LineCost line, int rank, List<Waste> advice) {
+        String share() {
+            long percent = percent(scenario, line, Metric.INSTRUCTIONS);
+            return (percent == 0 ? "<1" : Long.toString(percent)) + " %";
+        }
+
+        /** I/O and native code take time with few instructions. */
+        String mainCost() {
+            long time = percent(scenario, line, MetricId.time());
+            boolean slow = time >= Math.max(NOTABLE_PERCENT, 2 * percent(scenario, line, Metric.INSTRUCTIONS));
+            return (line.description().isEmpty() ? "its own instructions" : line.description())
+                    + (slow ? " (" + time + " % of the estimated time)" : "");
+        }
+    }
+
+    public ExpensiveLines(ReportDocument report) {
+        this.report = report;
+        scenarios = report.measured().stream()
+                .filter(each -> each.sourceLines().isPresent() && !ServiceRows.sumsUpRows(report, each))
+                .toList();
+        // several endpoints may share one line, whose advice is given where it costs most
+        Set<List<String>> advised = new HashSet<>();
+        scenarios.stream()
+                .flatMap(ExpensiveLines::entries)
+                .sorted(Comparator.comparingLong(
+                        entry -> -entry.line.counts().instructions() / entry.scenario.messages()))
+                .forEachOrdered(entry -> entries.add(new Entry(
+                        entry.scenario,
+                        entry.line,
+                        entry.rank,
+                        entry.advice.stream()
+                                .filter(waste -> advised.add(List.of(
+                                        waste.rule(),
+                                        waste.remedy(),
+                                        waste.line().position(),
+                                        waste.payer().position())))
+                                .toList())));
+        entries.removeIf(entry -> entry.advice.isEmpty()
+                && entry.rank > 0
+                && (entry.rank >= MAX_PER_SCENARIO || weight(entry.scenario, entry.line) < MIN_PERCENT));
+        entries.sort(
+                Comparator.comparing((Entry entry) -> entry.advice.isEmpty()).thenComparingInt(Entry::rank));
+    }
+
+    private static Stream<Entry> entries(Measured scenario) {
+        SourceLines all = scenario.sourceLines().orElseThrow();
+        List<LineCost> lines = all.costliest().stream()
+                .sorted(Comparator.comparingLong(line -> -weight(scenario, line)))
+                .toList();
+        return IntStream.range(0, lines.size())
+                .mapToObj(rank -> new Entry(
+                        scenario,
+                        lines.get(rank),
+                        rank,
+                        all.advice().stream()
+                                .filter(waste -> waste.payer()
+                                        .position()
+                                        .equals(lines.get(rank).position()))
+                                .toList()));
+    }
+
+    private static long weight(Measured scenario, LineCost line) {
+        return Math.max(percent(scenario, line, Metric.INSTRUCTIONS), percent(scenario, line, MetricId.time()));
+    }
+
+    /** The lines come from another run, so one of them may exceed a total that varies. */
+    private static long percent(Measured scenario, LineCost line, MetricId metric) {
+        long total =
+                scenario.steady().has(metric) ? scenario.steady().of(metric).difference() : 0;
+        return total <= 0 ? 0 : Math.min(100, Math.round(100.0 * metric.of(line.counts()) / total));
+    }
+
+    /** At most so many lines, each with its advice below it. */
+    public Section forTerminal(int most) {
+        List<Entry> shown = entries.stream().limit(most).toList();
+        Content content = new Content();
+        for (Measured scenario : scenarios) {
+            Table table = Table.light().listing(Content.SOURCE_LINE);
+            for (Entry entry : of(scenario, shown)) {
+                table.row()
+                        .numbers(entry.share())
+                        .add(Cell.code(entry.line.position()))
+                        .text(entry.mainCost());
+                entry.advice.forEach(waste -> table.row()
+                        .add(Cell.EMPTY)
+                        .add(Cell.text(Text.of(sentences(waste)).in(Tone.WARNING))
+                                .spanning(2)));
+            }
+            String name = report.scenarios().size() == 1 ? "" : " in " + scenario.name();
+            content.labelled(
+                    content.isEmpty() ? TITLE + name + ", by share of instructions:" : "In " + scenario.name() + ":",
+                    table);
+        }
+        long advice = entries.stream()
+                .skip(most)
+                .mapToLong(entry -> entry.advice.size())
+                .sum();
+        if (entries.stream().skip(most).anyMatch(entry -> entry.rank == 0) || advice > 0) {
+            content.paragraph(Content.andMore(entries.size() - most, "line")
+                    + (advice == 0 ? "" : ", with " + PlainText.counted(advice, "finding")) + "; add --verbose");
+        }
+        return content.items(Tone.WARNING, problems()).toUntitledSection(TITLE, Prominence.FINDING);
+    }
+
+    /** A table for each scenario, with a column for the advice. */
+    public Section forPage(Prominence prominence) {
+        Content content = new Content();
+        for (Measured scenario : scenarios) {
+            Table table = Table.light();
+            table.header().text("line").numbers("instructions").text("main cost", "advice");
+            for (Entry entry : of(scenario, entries)) {
+                table.row()
+                        .add(Cell.code(entry.line.position()))
+                        .numbers(entry.share())
+                        .text(
+                                entry.mainCost(),
+                                entry.advice.stream()
+                                        .map(ExpensiveLines::sentences)
+                                        .collect(Collectors.joining(" ")));
+            }
+            content.labelled(scenario.name(), table.withoutEmptyColumns());
+        }
+        return content.toSection(TITLE, Tone.STRONG, prominence);
+    }
+
+    private static List<Entry> of(Measured scenario, List<Entry> some) {
+        return some.stream()
+                .filter(entry -> entry.scenario.name().equals(scenario.name()))
+                .sorted(Comparator.comparingInt(Entry::rank))
+                .toList();
+    }
+
+    private static String sentences(Waste waste) {
+        return waste.problem() + ". " + waste.remedy();
+    }
+
+    private List<String> problems() {
+        return scenarios.stream()
+                .flatMap(scenario -> scenario.sourceLines().stream())
+                .filter(lines -> lines.problem().isPresent() || entries.isEmpty())
+                .flatMap(lines -> LineSections.whyNone(lines).stream())
+                .distinct()
+                .toList();
+    }
+}
