@@ -87,6 +87,7 @@ final class CountCommand extends LaunchingCommand {
             throw new UsageException((exact ? "--exact" : "--prove")
                     + " cannot be combined with --varies, because numbers that vary are not exact");
         }
+        reporting.showLinesUnlessChecking();
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
         if (BenchmarkSuite.isStartedBy(plan.program())) {
             List<ScenarioPlan> cases = Benchmarks.cases(plan, console::note);

@@ -8,6 +8,7 @@ import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,6 +104,13 @@ public record LineCosts(
     /** These lines, and the waste in them. */
     public LineCosts withWaste(List<Waste> found) {
         return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, found);
+    }
+
+    /** These lines without the waste at some {@linkplain Waste#isAt places}. */
+    public LineCosts withoutWasteAt(List<Glob> places) {
+        return withWaste(waste.stream()
+                .filter(each -> places.stream().noneMatch(each::isAt))
+                .toList());
     }
 
     /** The run failed for this reason. */

@@ -1,5 +1,8 @@
 package dev.postage.report.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Leaks;
 import dev.postage.report.cost.LineCosts;
@@ -31,6 +34,7 @@ import java.util.stream.Stream;
  * @param leaks what holds the retained memory; empty unless a limit on it is broken
  * @param startup the lines behind a cold start that has a notice, or that broke a limit along with the steady cost
  * @param advice the work that could be avoided, most expensive first
+ * @param ignoresDate whether these lines read no date, and nothing else in the program asks for today's
  */
 public record SourceLines(
         Culprits culprits,
@@ -40,7 +44,10 @@ public record SourceLines(
         Optional<String> problem,
         Optional<Leaks> leaks,
         Optional<Culprits> startup,
-        @OmittedIfEmpty List<Waste> advice) {
+        @OmittedIfEmpty List<Waste> advice,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean ignoresDate) {
     private static final int MAX_BY_INSTRUCTIONS = 10;
     private static final int MAX_BY_OTHER_METRIC = 3;
 
@@ -54,7 +61,16 @@ public record SourceLines(
             Map<String, Counts> ownersByCaller,
             boolean oldBaseline,
             Optional<String> problem) {
-        this(culprits, costliest, ownersByCaller, oldBaseline, problem, Optional.empty(), Optional.empty(), List.of());
+        this(
+                culprits,
+                costliest,
+                ownersByCaller,
+                oldBaseline,
+                problem,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                false);
     }
 
     /** Empty unless the lines were measured, or that was tried. */
@@ -72,7 +88,8 @@ public record SourceLines(
                         lines.problem(),
                         lines.leaks(),
                         startup(judged),
-                        lines.waste()));
+                        lines.waste(),
+                        DateUse.isIncidental(judged.cost())));
     }
 
     private static Optional<Culprits> startup(Judged judged) {

@@ -97,7 +97,12 @@ public record Request(
                         ? series.measurements() + (series.lines() == LineRun.ALWAYS ? 1 : 0)
                         : Strategies.of(series, each).withoutRetries().expectedRuns()
                                 + SizeMeasurement.expectedRuns(each.plan())
-                                + BenchmarkRuns.trials(each.plan()))
+                                + BenchmarkRuns.trials(each.plan())
+                                + lineRuns(each.plan()))
                 .sum();
+    }
+
+    private int lineRuns(ScenarioPlan plan) {
+        return series.lines() != LineRun.ALWAYS ? 0 : plan.hasDeliveryPoint() ? 1 : 2;
     }
 }

@@ -6,6 +6,7 @@ import dev.postage.report.cli.session.Console;
 import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.waste.WasteRule;
 import dev.postage.report.launch.Cleanup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +68,16 @@ final class ReferenceTablesTest {
                 .replaceAll("(?<!\\w)'([^']+)'(?!\\w)", "`$1`")
                 .replace(" * ", " `*` ");
         return row("`" + names + label + "`", meaning);
+    }
+
+    @Test
+    void listsEveryKindOfWaste() throws IOException {
+        assertHas(
+                "advice.md",
+                header("rule", "when it applies")
+                        + Stream.of(WasteRule.values())
+                                .map(rule -> row("`" + rule.id() + "`", rule.description()))
+                                .collect(Collectors.joining()));
     }
 
     @Test

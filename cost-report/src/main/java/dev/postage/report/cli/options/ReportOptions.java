@@ -11,6 +11,7 @@ import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.LineRun;
+import dev.postage.report.runs.Glob;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -105,13 +107,28 @@ public final class ReportOptions {
     @Option(
             names = "--lines",
             negatable = true,
-            description = "Attribute the cost to the source lines of your own code, which takes one or two extra runs."
-                    + " By default this happens when a limit is broken, when a baseline is saved, and for 'postage"
-                    + " report'.")
+            description = "Show the most expensive lines of your own code, and which of them are waste. This takes one"
+                    + " or two extra runs. It is the default for 'report', and for 'count' without a limit or baseline."
+                    + " Lines are also measured to save a baseline or to explain a failure.")
     private Optional<Boolean> lines = Optional.empty();
+
+    @Option(
+            names = "--no-advice",
+            paramLabel = "PLACE",
+            description = "Give no advice on a line (Orders.java:32) or method (Orders#find); * matches anything. Can"
+                    + " be repeated. The comment '// postage:ignore' does the same for its line.")
+    private List<String> noAdvice = new ArrayList<>();
 
     @Mixin
     private TimedOption timed = new TimedOption();
+
+    /** Makes {@code --lines} the default if there is nothing to check or save. */
+    public void showLinesUnlessChecking() {
+        if (limits.isEmpty()
+                && Stream.of(baseline, savedBaseline, renewedBaseline, lines).allMatch(Optional::isEmpty)) {
+            lines = Optional.of(true);
+        }
+    }
 
     /**
      * Validates the options and reads the baseline.
@@ -136,11 +153,15 @@ public final class ReportOptions {
                 : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
         Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
         ReportWriter writer = new ReportWriter(
-                verbose.writer(session.console()).to(Format.JSON, json).to(Format.MARKDOWN, markdown),
+                verbose.writer(session.console())
+                        .to(Format.JSON, json)
+                        .to(Format.MARKDOWN, markdown)
+                        .showingLines(lines.orElse(false)),
                 baselines,
                 saved,
                 renewedBaseline.isPresent()
-                        || (compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get())));
+                        || (compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get())),
+                noAdvice.stream().map(Glob::new).toList());
         return new Gate(
                 session,
                 compared,

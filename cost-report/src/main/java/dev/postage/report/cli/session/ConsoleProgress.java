@@ -2,20 +2,27 @@ package dev.postage.report.cli.session;
 
 import dev.postage.report.compare.sides.Engines;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.measure.PreviewListener;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import me.tongfei.progressbar.ProgressBar;
 
 /** Shows on {@code err} how a measurement proceeds, and the last lines of a program that failed. */
-public final class ConsoleProgress implements Engines.Display {
+public final class ConsoleProgress implements Engines.Display, PreviewListener {
     private final Console console;
     private final boolean drawsBar;
     private final Queue<String> notes = new ConcurrentLinkedQueue<>();
     private final AtomicInteger begun = new AtomicInteger();
     private final Progress.Activity activity;
+    private volatile Optional<Consumer<Report>> preview = Optional.empty();
+    private volatile String purpose = "";
     private volatile int runs;
     private volatile boolean severalScenarios;
     private volatile Optional<ProgressBar> bar = Optional.empty();
@@ -25,6 +32,25 @@ public final class ConsoleProgress implements Engines.Display {
         this.console = console;
         this.drawsBar = drawsBar;
         this.activity = console.progress().begin("preparing the runs", drawsBar && console.showsProgress());
+    }
+
+    /** Has the results printed while their source lines are still being measured. */
+    ConsoleProgress showing(Optional<Consumer<Report>> table) {
+        preview = table;
+        return this;
+    }
+
+    @Override
+    public void counted(List<ScenarioResult> results) {
+        if (preview.isPresent() && results.stream().allMatch(Judged.class::isInstance)) {
+            // a bar would be drawn over the table
+            bar.ifPresent(ProgressBar::close);
+            preview.get().accept(new Report(results, false));
+            purpose = "finding the expensive lines, ";
+            if (drawsBar && console.showsProgress()) {
+                bar = Optional.of(console.progressBar(Math.max(1, runs - begun.get())));
+            }
+        }
     }
 
     @Override
@@ -60,7 +86,7 @@ public final class ConsoleProgress implements Engines.Display {
     public void runBegins(String scenario, long deliveries) {
         bar.ifPresent(drawn -> drawn.setExtraMessage(" " + scenario + ", " + deliveries));
         int number = begun.incrementAndGet();
-        String run = "run " + number + " of " + Math.max(number, runs);
+        String run = purpose + "run " + number + " of " + Math.max(number, runs);
         String subject = scenario + " with n = " + deliveries;
         activity.describe(run + " (" + subject + ")");
         if (!drawsBar && console.showsProgress()) {

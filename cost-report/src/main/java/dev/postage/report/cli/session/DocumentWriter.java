@@ -29,6 +29,8 @@ public final class DocumentWriter {
     private final Console console;
     private final boolean verbose;
     private final Map<Format, Path> files = new EnumMap<>(Format.class);
+    private boolean showsLines;
+    private String previewed = "";
 
     /** The kinds of files, in the order in which they are written. */
     public enum Format {
@@ -51,6 +53,23 @@ public final class DocumentWriter {
     public DocumentWriter to(Format format, Optional<Path> file) {
         file.ifPresent(path -> files.put(format, path));
         return this;
+    }
+
+    /** Chooses whether the terminal gets the most expensive source lines. */
+    public DocumentWriter showingLines(boolean shown) {
+        showsLines = shown;
+        return this;
+    }
+
+    boolean showsLines() {
+        return showsLines;
+    }
+
+    /** Prints the main table ahead of the report, which then does not repeat it. */
+    void preview(ReportDocument document) {
+        previewed = TerminalReport.preview(document, console.coloured(terminal()));
+        terminal().print(new Annotations(console).plain(previewed));
+        terminal().flush();
     }
 
     /** The files that it writes, including those that the shell may have redirected the terminal to. */
@@ -97,7 +116,11 @@ public final class DocumentWriter {
      */
     public void print(ReportDocument document, boolean allTests) {
         console.progress().endAll();
-        String text = TerminalReport.render(document, console.coloured(terminal()), new Verbosity(verbose, allTests));
+        boolean coloured = console.coloured(terminal());
+        String whole = showsLines
+                ? TerminalReport.withLines(document, coloured, verbose)
+                : TerminalReport.render(document, coloured, new Verbosity(verbose, allTests));
+        String text = whole.substring(whole.startsWith(previewed) ? previewed.length() : 0);
         Annotations annotations = new Annotations(console);
         console.summary().printAllButLastLine(terminal(), annotations.plain(text));
         terminal().print(annotations.of(document));

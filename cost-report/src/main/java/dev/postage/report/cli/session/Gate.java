@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What {@code count} and {@code check} share: measures under the conditions of the baseline, checks the limits, and writes
@@ -128,12 +129,24 @@ public record Gate(
         Engine engine = session.engine(timeLimit, broker, request.judge().condition(Fingerprint.MODE));
         Report report;
         try {
-            report = withUnmatchedLimits(session.report(engine, request, messages, () -> {}));
+            report = withUnmatchedLimits(session.report(engine, request, messages, () -> {}, preview(request)));
         } catch (StoppedException e) {
             // the scenarios that are done are written like a complete report, and the signal decides the exit code
             return writer.write(e.report());
         }
         return writer.write(report, timed ? timings(engine, request, report) : List.of());
+    }
+
+    /** Each service is counted by itself, and an early table must have all rows. */
+    private Optional<Consumer<Report>> preview(Request request) {
+        boolean atOnce = request.scenarios().size() == 1
+                || request.scenarios().stream().noneMatch(each -> each.plan().isService());
+        return atOnce
+                        && baseline.isEmpty()
+                        && limits.isEmpty()
+                        && writer.writer().showsLines()
+                ? Optional.of(counted -> writer.writer().preview(ReportDocument.of(counted)))
+                : Optional.empty();
     }
 
     /** Only the limits on a service can still turn out to match nothing. After a failure, its results are missing anyway. */

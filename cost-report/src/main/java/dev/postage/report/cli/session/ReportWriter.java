@@ -9,15 +9,18 @@ import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Timing;
 import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.UncountedReach;
 import dev.postage.report.verdict.BaselineUpdate;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
 import dev.postage.report.verdict.account.ScenarioBooks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,8 +29,10 @@ import java.util.Optional;
  *
  * @param baseline the name to save the costs under
  * @param renews whether that baseline must exist, and its changes are shown
+ * @param noAdvice the lines and methods whose waste is left out
  */
-public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<String> baseline, boolean renews) {
+public record ReportWriter(
+        DocumentWriter writer, Baselines baselines, Optional<String> baseline, boolean renews, List<Glob> noAdvice) {
 
     /**
      * Fails early, before anything is measured.
@@ -69,7 +74,7 @@ public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<
      * @throws IOException if a file cannot be written; its old content is then unchanged
      */
     public WrittenReport write(Report report, List<Timing> timings) throws IOException {
-        ReportDocument result = ReportDocument.of(report).withTimings(timings);
+        ReportDocument result = ReportDocument.of(silenced(report)).withTimings(timings);
         ReportDocument document =
                 baseline.isPresent() || report.judged().stream().anyMatch(ScenarioBooks::keepsOldVerdict)
                         ? result
@@ -91,6 +96,14 @@ public record ReportWriter(DocumentWriter writer, Baselines baselines, Optional<
             save(report, baseline.get());
         }
         return new WrittenReport(report, document);
+    }
+
+    private Report silenced(Report report) {
+        List<ScenarioResult> results = new ArrayList<>(report.results());
+        results.replaceAll(result -> result instanceof Judged judged
+                ? judged.withLines(judged.cost().lines().withoutWasteAt(noAdvice))
+                : result);
+        return new Report(results, report.ratchet());
     }
 
     private void save(Report report, String name) throws IOException {

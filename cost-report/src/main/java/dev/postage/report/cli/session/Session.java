@@ -19,6 +19,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Creates engines with the user's settings, and runs them with a progress display. Engines end with the command. */
 public record Session(JvmSettings settings, Console console, Cleanup cleanup) implements Engines {
@@ -88,7 +89,18 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) im
     @Override
     public Report report(Engine engine, Request request, MessageCount messages, Runnable beforeRestart)
             throws LaunchException, InterruptedException {
-        try (ConsoleProgress progress = progress()) {
+        return report(engine, request, messages, beforeRestart, Optional.empty());
+    }
+
+    /** @param preview gets the results before their source lines are measured */
+    Report report(
+            Engine engine,
+            Request request,
+            MessageCount messages,
+            Runnable beforeRestart,
+            Optional<Consumer<Report>> preview)
+            throws LaunchException, InterruptedException {
+        try (ConsoleProgress progress = progress().showing(preview)) {
             Optional<Report> report = messages.measure(engine, request, progress);
             if (report.isPresent()) {
                 return report.get();

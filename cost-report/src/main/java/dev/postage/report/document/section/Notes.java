@@ -60,10 +60,10 @@ final class Notes {
                 .items(Tone.WARNING, UncheckedLimits.others(report))
                 .items(Tone.WARNING, ofEach(report, Notes::loosenedLimits))
                 .items(Tone.WARNING, ofEachProgram(report, PeerSections::changedOptions))
-                .items(Tone.WARNING, TimeNotes.unpriced(report))
+                .items(Tone.WARNING, TimeNotes.unpriced(report, row -> !ServiceRows.sumsUpRows(report, row)))
                 .items(Tone.WARNING, TimeNotes.legacyPricing(report))
                 .items(Tone.PLAIN, TimeNotes.waivers(report))
-                .items(Tone.FAINT, ClockNotes.dates(report));
+                .items(Tone.FAINT, ClockNotes.dates(report, true));
     }
 
     /** The notes on what was compared, and on how far the JVMs were apart. */
@@ -72,6 +72,7 @@ final class Notes {
                 .items(Tone.FAINT, ExactnessFormatter.meanings(report))
                 .items(Tone.FAINT, ofEach(report, SpreadFormatter::notes))
                 .items(Tone.FAINT, ofEach(report, SpreadFormatter::coldStarts))
+                .items(Tone.FAINT, ClockNotes.dates(report, false))
                 .items(Tone.FAINT, sharedJvms(report));
     }
 

@@ -3,6 +3,7 @@ package dev.postage.report.document.text;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SourceLines;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.verdict.LimitCheck;
@@ -20,17 +21,26 @@ public final class ClockNotes {
 
     private ClockNotes() {}
 
-    /** One line for each date that programs read; empty if none did. */
-    public static List<String> dates(ReportDocument report) {
+    /**
+     * One line for each date that programs read; empty if none did.
+     *
+     * @param relevant whether to cover the programs whose result the date could affect, or the others
+     */
+    public static List<String> dates(ReportDocument report, boolean relevant) {
         return grouped(
                 report,
-                measured ->
-                        report.condition(measured, Observations.DATE).filter(date -> !date.equals(Observations.UNREAD)),
+                measured -> report.condition(measured, Observations.DATE)
+                        .filter(date -> !date.equals(Observations.UNREAD) && couldMatter(measured) == relevant),
                 (names, date) -> names + ": read "
                         + (date.equals(Observations.FIXED)
                                 ? "a fixed date, " + Observations.FIXED_DATE
                                         + ", because Postage saw no contact with the outside world."
                                 : "the real date" + date.replaceFirst(Observations.REAL, "") + "."));
+    }
+
+    private static boolean couldMatter(Measured measured) {
+        return measured.sourceLines().filter(SourceLines::ignoresDate).isEmpty()
+                || !measured.certainty().exact();
     }
 
     /** The warnings; empty if there are none. */

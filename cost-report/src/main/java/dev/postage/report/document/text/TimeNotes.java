@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Sentences about the estimate of time: its value, what it leaves out, and a limit that it waives. */
 public final class TimeNotes {
@@ -55,8 +56,8 @@ public final class TimeNotes {
     }
 
     /** A line for each scenario that regularly calls native methods without a price. */
-    public static List<String> unpriced(ReportDocument report) {
-        return ofEach(report, TimeNotes::unpriced);
+    public static List<String> unpriced(ReportDocument report, Predicate<Measured> rows) {
+        return ofEach(report, row -> rows.test(row) ? unpriced(row) : Optional.empty());
     }
 
     private static Optional<String> unpriced(Measured measured) {

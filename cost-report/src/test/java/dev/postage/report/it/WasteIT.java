@@ -1,0 +1,93 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.sample.Sources;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A first measurement of a program that has every kind of waste, next to similar lines that are fine. */
+@Tag("ci")
+@Tag("each-jdk")
+final class WasteIT {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void advisesOnTheWastefulLinesOnly() throws Exception {
+        String source = Files.readString(Path.of("src/test/resources/lines/Wasteful.java.txt"));
+
+        String out = count(source).ends(0).out();
+
+        Measured result = ReportDocument.read(Files.readString(folder.resolve("out.json")))
+                .measured()
+                .get(0);
+        assertThat(result.sourceLines().orElseThrow().advice())
+                .map(waste -> waste.line().line() + " " + waste.rule())
+                .containsExactlyInAnyOrderElementsOf(marked(source));
+        assertThat(out)
+                .containsOnlyOnce("What one message costs")
+                .contains(
+                        "Builds an ObjectMapper for each message.",
+                        "Throws and catches NumberFormatException, 4 times per message.",
+                        "Waits for a peer in the loop around Wasteful.java:62, 4 times per message.");
+        assertThat(out.lines()).hasSizeLessThanOrEqualTo(35);
+        assertThat(out.substring(out.indexOf("Your most")).lines()).allMatch(line -> line.length() <= 120);
+    }
+
+    private static List<String> marked(String source) {
+        List<String> lines = source.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).matches(".*// [a-z-]+"))
+                .mapToObj(i -> (i + 1) + lines.get(i).replaceFirst(".*//", ""))
+                .toList();
+    }
+
+    private CommandLineRun count(String source) throws IOException {
+        String jackson = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(jar -> jar.contains("jackson-"))
+                .collect(Collectors.joining(File.pathSeparator));
+
+        Sources.compile(folder.resolve("classes"), jackson, Map.of("Wasteful", source));
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            new Thread(() -> echo(server)).start();
+            String options =
+                    "count --at 1,20,40 --delivery Wasteful#handle --no-advice Wasteful#silenced --json out.json -- -cp";
+            return CommandLineRun.of(
+                    folder,
+                    Stream.concat(
+                                    Stream.of(options.split(" ", -1)),
+                                    Stream.of(
+                                            "classes" + File.pathSeparator + jackson,
+                                            "Wasteful",
+                                            "{n}",
+                                            Integer.toString(server.getLocalPort())))
+                            .toArray(String[]::new));
+        }
+    }
+
+    private static void echo(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (Socket client = server.accept()) {
+                client.getInputStream().transferTo(client.getOutputStream());
+            } catch (IOException e) {
+                // a measured JVM has ended, or the test has closed the server
+            }
+        }
+    }
+}
