@@ -61,7 +61,8 @@ public record Owners(Map<String, List<String>> prefixes, Optional<OwnCode> own) 
 
     /** The owner of a class. */
     public String ownerOf(String className) {
-        if (own.isPresent() && own.get().contains(className)) {
+        // a profile's native code, such as [libjvm], only looks like a class in the default package
+        if (own.isPresent() && own.get().contains(className) && !className.startsWith("[")) {
             return APPLICATION;
         }
         String owner = own.filter(code -> !code.prefixes().isEmpty()).isPresent() ? OTHER_LIBRARIES : APPLICATION;

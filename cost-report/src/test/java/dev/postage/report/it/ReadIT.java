@@ -163,6 +163,9 @@ final class ReadIT {
         assertThat(Files.readAllLines(folder.resolve("tests.collapsed")))
                 .containsExactly(Shop.class.getName() + ".cheap() 7", Shop.class.getName() + ".dear() 3318");
 
+        read(0, "--flame", "tests.html");
+        assertThat(folder.resolve("tests.html")).content().contains("\"isOwnClass\":[1]", "\"ownIsGuessed\":false");
+
         read(3, "--flame", "calls.collapsed", "--metric", calls, "--limit", "*.dear:" + calls + "<=0");
         assertThat(Files.readAllLines(folder.resolve("calls.collapsed")))
                 .containsExactly(Shop.class.getName() + ".dear() 3");

@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -201,7 +202,8 @@ public record ComparisonRun(
                         tree(releases, comparison.after(), superlinear),
                         metric,
                         Optional.of(before),
-                        Optional.empty(),
+                        // the library is the subject here, so its frames stay unfolded
+                        UnaryOperator.identity(),
                         SizedTrees.notes(comparison.after().plan(), superlinear))
                 .ifPresent(session.console()::note);
         session.console().err().println("Wrote " + file);

@@ -8,17 +8,19 @@ import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.document.flame.LargestGrowth;
+import dev.postage.report.document.flame.OwnFrames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Draws a call tree or its change from an earlier one, and names the call that grew most.
  *
  * @param metric what the widths show
- * @param byOwner whether frames are coloured by who pays for them
+ * @param byOwner whether an SVG is coloured by owner, as a page always is
  */
 public record CallTreeGraph(Console console, FlameOutput output, MetricId metric, boolean byOwner) {
 
@@ -42,7 +44,9 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         tellDoubts(Stream.of(first, second));
         Optional<FlameOutput.Named> earlier = Optional.of(new FlameOutput.Named(before.toString(), first.recorded()));
         requireSomething(second.recorded(), earlier);
-        draw(second.recorded(), earlier, Owners.standard(), List.of());
+        OwnFrames own = OwnFrames.guess(
+                List.of(first.recorded().tree(), second.recorded().tree()));
+        draw(second.recorded(), earlier, Owners.standard(), own, List.of());
     }
 
     /** A tree that was saved without the metric must not be taken for one in which it is zero. */
@@ -81,21 +85,25 @@ public record CallTreeGraph(Console console, FlameOutput output, MetricId metric
         return new FlameOutput.Named("baseline " + name, saved.recorded());
     }
 
-    public void draw(RecordedTree tree, Optional<FlameOutput.Named> earlier, Owners owners, List<String> notes)
+    public void draw(
+            RecordedTree tree, Optional<FlameOutput.Named> earlier, Owners owners, OwnFrames own, List<String> notes)
             throws IOException {
         notes.forEach(console::note);
-        output.write(tree, metric, earlier, byOwner ? Optional.of(owners) : Optional.empty(), notes)
+        output.write(tree, metric, earlier, output.showing(own, owners, byOwner), notes)
                 .ifPresent(console::note);
-        earlier.ifPresent(before -> tellGrowth(before.tree(), tree, owners));
+        earlier.ifPresent(before -> tellGrowth(before.tree(), tree, owners, own));
     }
 
     private void tellDoubts(Stream<StoredTree> files) {
         files.flatMap(stored -> stored.doubt().stream()).distinct().forEach(console::note);
     }
 
-    private void tellGrowth(RecordedTree before, RecordedTree after, Owners owners) {
-        new LargestGrowth(metric, owners)
-                .between(before.tree(), after.tree(), after.messages())
+    private void tellGrowth(RecordedTree before, RecordedTree after, Owners owners, OwnFrames own) {
+        Function<Owners, Optional<String>> growth =
+                rules -> new LargestGrowth(metric, rules).between(before.tree(), after.tree(), after.messages());
+        growth.apply(owners.with(own.code()))
+                // a guess misses a project that is itself a well-known library
+                .or(() -> own.guessed() ? growth.apply(owners) : Optional.empty())
                 .ifPresent(console.err()::println);
     }
 

@@ -82,6 +82,7 @@ public record CallTreeRun(
                 tree,
                 earlier,
                 subject.owners(),
+                subject.ownFrames(tree.tree()),
                 progress.notes().stream().distinct().toList());
         if (saveAs.isPresent()) {
             save(tree, saveAs.get());

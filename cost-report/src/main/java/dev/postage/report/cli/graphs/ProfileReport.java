@@ -4,6 +4,7 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.document.flame.Caption;
 import dev.postage.report.document.flame.FlameGraph;
+import dev.postage.report.document.flame.OwnFrames;
 import dev.postage.report.measure.ExactCost;
 import dev.postage.report.measure.timing.ProfiledEvent;
 import dev.postage.report.measure.timing.SampledProfile;
@@ -19,23 +20,27 @@ import java.util.Optional;
  * @param scenario the scenario's name
  * @param profile the samples
  * @param owners who pays for which class, including native code
+ * @param own the user's code
  * @param exact the exact cost, if that was counted too
  */
-record ProfileReport(String scenario, SampledProfile profile, Owners owners, Optional<ExactCost> exact) {
+record ProfileReport(String scenario, SampledProfile profile, Owners owners, OwnFrames own, Optional<ExactCost> exact) {
     private static final String NATIVE = "JVM and system";
 
     /** A report in which native code has an owner of its own. */
-    static ProfileReport of(String scenario, SampledProfile profile, Owners owners, Optional<ExactCost> exact) {
+    static ProfileReport of(
+            String scenario, SampledProfile profile, Owners owners, OwnFrames own, Optional<ExactCost> exact) {
         Map<String, List<String>> prefixes = new LinkedHashMap<>(owners.prefixes());
         prefixes.put(NATIVE, List.of(StackFrames.NATIVE));
-        return new ProfileReport(scenario, profile, new Owners(prefixes), exact);
+        return new ProfileReport(
+                scenario, profile, new Owners(prefixes, owners.with(own.code()).own()), own, exact);
     }
 
     /** The graph, in the look of exact ones, with frames coloured by who pays. */
     FlameGraph graph() {
         Caption caption = new Caption(scenario, unit(), "JDK " + profile.java(), new ProfileNotes(this).sentences());
         return FlameGraph.of(caption, metric(), profile.messages(), profile.tree())
-                .colouredBy(owners);
+                .colouredBy(owners)
+                .openingOn(own);
     }
 
     /** The metric of the call tree that holds the sampled quantity. */

@@ -54,7 +54,8 @@ public record ProfileRun(ProfiledEvent event, Duration time, boolean flightRecor
                 exact = Optional.of(engine.exactCost(plan, subject.defaultMessages(), progress));
             }
         }
-        ProfileReport report = ProfileReport.of(plan.name(), profile, subject.owners(), exact);
+        ProfileReport report =
+                ProfileReport.of(plan.name(), profile, subject.owners(), subject.ownFrames(profile.tree()), exact);
         write(report, output, session.console());
         new ProfileNotes(report).sentences().forEach(session.console().out()::println);
     }

@@ -11,6 +11,7 @@ import dev.postage.report.document.flame.Comparison;
 import dev.postage.report.document.flame.FlameFormat;
 import dev.postage.report.document.flame.FlameGraph;
 import dev.postage.report.document.flame.FoldedGraph;
+import dev.postage.report.document.flame.OwnFrames;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.CallTree;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The file that a flame graph is written to.
@@ -80,15 +82,30 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
     }
 
     /**
+     * The style of a graph that opens on the user's code. A page is always coloured by owner.
+     *
+     * @param colourImage whether an SVG is too
+     */
+    public UnaryOperator<FlameGraph> showing(OwnFrames own, Owners rules, boolean colourImage) {
+        return colourImage || format.equals(Optional.of(FlameFormat.HTML))
+                ? graph -> graph.colouredBy(rules.with(own.code())).openingOn(own)
+                : UnaryOperator.identity();
+    }
+
+    /**
      * Writes the graph.
      *
      * @param earlier what it is compared with, if anything
-     * @param owners who pays for which class, if frames are coloured by it
+     * @param style adds what is known about the owners of the frames
      * @return what was folded to keep the file small, for the user; raw data is never folded
      * @throws IOException if the file cannot be written
      */
     public Optional<String> write(
-            RecordedTree tree, MetricId metric, Optional<Named> earlier, Optional<Owners> owners, List<String> notes)
+            RecordedTree tree,
+            MetricId metric,
+            Optional<Named> earlier,
+            UnaryOperator<FlameGraph> style,
+            List<String> notes)
             throws IOException {
         if (format.isEmpty()) {
             CallTreeFile.save(tree, file);
@@ -97,7 +114,7 @@ public record FlameOutput(Path file, Optional<FlameFormat> format) {
         String unit = metric == Metric.INSTRUCTIONS ? tree.unit() : MetricWords.name(metric);
         Caption caption = new Caption(tree.scenario(), unit, tree.jdk(), notes);
         FlameGraph plain = FlameGraph.of(caption, metric, tree.messages(), tree.tree());
-        FlameGraph coloured = owners.map(plain::colouredBy).orElse(plain);
+        FlameGraph coloured = style.apply(plain);
         FlameGraph graph = earlier.map(before -> coloured.comparedWith(
                         new Comparison(before.name(), "now", before.tree().tree())))
                 .orElse(coloured);

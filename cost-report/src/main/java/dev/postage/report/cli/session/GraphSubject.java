@@ -4,11 +4,16 @@ import dev.postage.report.baseline.Baselines;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cost.Owners;
+import dev.postage.report.document.flame.OwnFrames;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.StartScript;
+import dev.postage.report.launch.classpath.OwnPackages;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.runs.CallTree;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,6 +56,13 @@ public record GraphSubject(
                 selection.brokerIfNeeded(broker),
                 configuration.owners(),
                 Baselines.nextTo(configuration.file()));
+    }
+
+    /** The user's code in a tree of this subject. Reads the class path, unless a start script hides it. */
+    public OwnFrames ownFrames(CallTree tree) {
+        return StartScript.of(plan.program()).isPresent()
+                ? OwnFrames.guess(List.of(tree))
+                : OwnFrames.ofProgram(plan.ownPackages(new OwnPackages()), tree);
     }
 
     /**

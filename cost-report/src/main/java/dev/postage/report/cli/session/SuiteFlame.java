@@ -3,8 +3,10 @@ package dev.postage.report.cli.session;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.flame.FlameFormat;
+import dev.postage.report.document.flame.OwnFrames;
 import dev.postage.report.runs.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,7 +78,7 @@ public final class SuiteFlame {
                 tree,
                 metric,
                 Optional.empty(),
-                Optional.empty(),
+                output.showing(OwnFrames.ofProject(suite.code(), suite.paths()), Owners.standard(), false),
                 List.of("First runs are included, with their one-time work."));
     }
 }

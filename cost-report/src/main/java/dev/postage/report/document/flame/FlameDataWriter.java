@@ -97,11 +97,20 @@ final class FlameDataWriter {
         List<MethodKey> sorted = List.copyOf(methods.keySet());
         strings("methods", sorted.stream().map(FlameDataWriter::withoutClass).toList());
         numbers("classOfMethod", sorted.size(), i -> classes.get(sorted.get(i).className()));
+        numbers("isCode", sorted.size(), i -> OwnFrames.isCode(sorted.get(i)) ? 1 : 0);
+        if (graph.own().isPresent()) {
+            ownCode(graph.own().get(), List.copyOf(classes.keySet()));
+        }
     }
 
     private static String withoutClass(MethodKey method) {
         String name = FrameFormatter.name(method);
         return name.substring(Math.min(name.length(), method.className().length() + 1));
+    }
+
+    private void ownCode(OwnFrames own, List<String> classes) throws IOException {
+        numbers("isOwnClass", classes.size(), i -> own.contains(classes.get(i)) ? 1 : 0);
+        json.writeBooleanField("ownIsGuessed", own.guessed());
     }
 
     private void owners(Owners owners, List<String> classes) throws IOException {

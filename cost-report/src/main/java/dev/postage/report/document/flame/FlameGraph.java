@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param tree the cost by call path
  * @param comparison the earlier measurement, for a differential graph
  * @param owners the rules to colour frames by, if any
+ * @param own the frames that the page leaves unfolded; if empty, it folds nothing
  */
 public record FlameGraph(
         Caption caption,
@@ -23,7 +24,8 @@ public record FlameGraph(
         long messages,
         CallTree tree,
         Optional<Comparison> comparison,
-        Optional<Owners> owners) {
+        Optional<Owners> owners,
+        Optional<OwnFrames> own) {
 
     /**
      * Drops the frames of types if the graph cannot show them.
@@ -43,17 +45,22 @@ public record FlameGraph(
 
     /** A graph of one tree. */
     public static FlameGraph of(Caption caption, MetricId metric, long messages, CallTree tree) {
-        return new FlameGraph(caption, metric, messages, tree, Optional.empty(), Optional.empty());
+        return new FlameGraph(caption, metric, messages, tree, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** A differential graph against an earlier measurement of as many messages. */
     public FlameGraph comparedWith(Comparison earlier) {
-        return new FlameGraph(caption, metric, messages, tree, Optional.of(earlier), owners);
+        return new FlameGraph(caption, metric, messages, tree, Optional.of(earlier), owners, own);
     }
 
     /** A copy whose frames are coloured by owner. */
     public FlameGraph colouredBy(Owners rules) {
-        return new FlameGraph(caption, metric, messages, tree, comparison, Optional.of(rules));
+        return new FlameGraph(caption, metric, messages, tree, comparison, Optional.of(rules), own);
+    }
+
+    /** A copy whose page opens on the user's code. Other formats are not affected. */
+    public FlameGraph openingOn(OwnFrames frames) {
+        return new FlameGraph(caption, metric, messages, tree, comparison, owners, Optional.of(frames));
     }
 
     String title() {

@@ -52,7 +52,8 @@ public record FoldedGraph(FlameGraph graph, Optional<String> note) {
                 function.apply(graph.tree()),
                 graph.comparison()
                         .map(other -> new Comparison(other.before(), other.after(), function.apply(other.earlier()))),
-                graph.owners());
+                graph.owners(),
+                graph.own());
     }
 
     /** Only a page shows the notes, so the title has a mark too. */
@@ -63,7 +64,13 @@ public record FoldedGraph(FlameGraph graph, Optional<String> note) {
         Caption caption = new Caption(old.scenario() + " (folded)", old.unit(), old.jdk(), notes);
         return new FoldedGraph(
                 new FlameGraph(
-                        caption, graph.metric(), graph.messages(), graph.tree(), graph.comparison(), graph.owners()),
+                        caption,
+                        graph.metric(),
+                        graph.messages(),
+                        graph.tree(),
+                        graph.comparison(),
+                        graph.owners(),
+                        graph.own()),
                 Optional.of(note));
     }
 }

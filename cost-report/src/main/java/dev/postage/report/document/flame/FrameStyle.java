@@ -2,8 +2,10 @@ package dev.postage.report.document.flame;
 
 import dev.postage.report.cost.Owners;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * The look of a frame, which is also an entry of the legend.
@@ -37,9 +39,15 @@ record FrameStyle(FrameColour colour, String mark, String label) {
     /** The styles of all owners, in the order of the rules. Each is marked with the first letter of its name that is still free. */
     static List<FrameStyle> ofOwners(Owners owners) {
         List<FrameStyle> styles = new ArrayList<>();
-        for (String owner : owners.prefixes().keySet()) {
+        Set<String> names = new LinkedHashSet<>(owners.prefixes().keySet());
+        names.add(Owners.APPLICATION);
+        for (String owner : names) {
             FrameColour colour = FrameColour.valueOf("OWNER_" + styles.size() % OWNER_COLOURS);
             styles.add(new FrameStyle(colour, freeLetter(owner, styles), owner));
+        }
+        if (owners.own().isPresent()) {
+            // the next colour, yellow, would be too close to the application's
+            styles.add(new FrameStyle(FrameColour.OWNER_6, freeLetter("libraries", styles), Owners.OTHER_LIBRARIES));
         }
         return styles;
     }

@@ -2,7 +2,16 @@
 
 const get = id => document.getElementById(id);
 const data = JSON.parse(get('data').textContent);
-const tree = new Tree(data);
+const fullTree = new Tree(data);
+const hasOwnCode = fullTree.method.some((_, i) =>
+  fullTree.isOwn(i) && (fullTree.total[i] !== 0 || fullTree.totalBefore[i] !== 0));
+const foldedTree = hasOwnCode ? new FoldedTree(fullTree) : null;
+const canFold = hasOwnCode && foldedTree.size < fullTree.size;
+
+/** The tree that the user chose and the one on screen, which differ after a search has gone to a folded frame. */
+let chosenTree = canFold ? foldedTree : fullTree;
+let tree = chosenTree;
+
 const tables = new Tables(tree);
 const painter = new Painter(tree, get('canvas'));
 const graph = get('graph');
@@ -29,10 +38,12 @@ function measure() {
   draw();
 }
 
-/** Shows the part where the graph begins to branch, for there is little to see before. */
+/** Scrolls to the most expensive own frame or, if there is none, to where the graph begins to branch. */
 function overview() {
-  const toLeaves = painter.inverted ? 0.1 : 0.9;
-  graph.scrollTop = painter.top(painter.trunk()) - graph.clientHeight * toLeaves;
+  const own = painter.widestOwn();
+  const toLeaves = own > 0 ? 0.6 : 0.9;
+  const above = graph.clientHeight * (painter.inverted ? 1 - toLeaves : toLeaves);
+  graph.scrollTop = painter.top(own || painter.trunk()) - above;
 }
 
 function reveal(i) {
@@ -55,7 +66,8 @@ function focus(i) {
   get('frame-name').replaceChildren(...nameParts(i));
   get('frame').replaceChildren(...tables.frame(i));
   const callees = tree.callees(i).length;
-  get('callees-name').textContent = callees === 0 ? 'No counted calls' : 'Calls';
+  get('callees-name').textContent = callees > 0 ? 'Calls'
+    : tree.hidden[i] > 0 ? 'Switch off “Fold libraries” to see its calls' : 'No counted calls';
   get('callees').replaceChildren(...(callees === 0 ? [] : tables.callees(i, zoom)));
   get('spoken').textContent = spoken(i);
   reveal(i);
@@ -85,50 +97,20 @@ function spoken(i) {
     ? `${tables.perMessage(before)} before, ${tables.perMessage(now)} after, ${tree.change(i) === 'same' ? 'unchanged' : tree.change(i)}`
     : `${tables.perMessage(now)} ${data.nanoseconds ? 'of ' : ''}${data.unit} per message, ${percent(now, tree.total[0])}`;
   const owner = tree.owner(i) ? `, ${tree.owner(i).name}` : '';
-  return `${tree.name(i)}${owner}: ${numbers}`;
+  const folded = tree.hidden[i] > 0 ? `, ${whole(tree.hidden[i])} folded` : '';
+  return `${tree.name(i)}${owner}${folded}: ${numbers}`;
 }
 
-/* Search */
-
-function search() {
-  const field = get('search');
-  painter.found = null;
-  field.removeAttribute('aria-invalid');
-  get('found').textContent = '';
-  if (field.value !== '') {
-    try {
-      painter.found = tree.search(new RegExp(field.value, 'i'));
-      get('found').textContent = foundText(painter.found);
-    } catch (error) {
-      field.setAttribute('aria-invalid', 'true');
-      get('found').textContent = 'Not a regular expression yet';
-    }
-  }
-  draw();
-}
-
-function foundText({frames, total, totalBefore}) {
-  const count = `${whole(frames)} ${frames === 1 ? 'frame' : 'frames'}`;
-  return frames === 0 ? 'No match' : tree.compared
-    ? `${tables.perMessage(totalBefore)} → ${tables.perMessage(total)} per message in ${count}`
-    : `${percent(total, tree.total[0])} in ${count}`;
-}
-
-function searchFor(name) {
-  get('search').value = '^' + name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&') + '$';
-  search();
-  nextMatch();
-}
-
-/** Goes to the next frame that was found, and from the last one to the first. */
-function nextMatch() {
-  const matches = painter.found ? painter.found.matches : [];
-  for (let step = 1; step <= matches.length; step++) {
-    const i = (painter.focus + step) % matches.length;
-    if (matches[i] && painter.weight[i] > 0) {
-      focus(i);
-      return;
-    }
+/** Switches between the folded and the full tree, and keeps the zoom and the focus. */
+function show(view) {
+  if (view !== tree) {
+    const frames = view === foldedTree ? foldedTree.place : foldedTree.origin;
+    tree = tables.tree = view;
+    Object.assign(painter, {tree, zoom: frames[painter.zoom], focus: frames[painter.focus]});
+    get('fold').setAttribute('aria-pressed', view === foldedTree);
+    highlight();
+    setWidths(painter.widths);
+    focus(painter.focus);
   }
 }
 
@@ -226,6 +208,14 @@ graph.addEventListener('scroll', draw);
 
 /* Choices */
 
+get('fold').addEventListener('click', () => {
+  chosenTree = tree === fullTree ? foldedTree : fullTree;
+  show(chosenTree);
+  if (painter.focus === 0) {
+    overview();
+  }
+});
+
 get('invert').addEventListener('click', () => {
   painter.inverted = !painter.inverted;
   get('invert').setAttribute('aria-pressed', painter.inverted);
@@ -240,6 +230,7 @@ get('invert').addEventListener('click', () => {
 get('reset').addEventListener('click', () => {
   get('search').value = '';
   search();
+  show(chosenTree);
   zoom(0);
   overview();
 });
@@ -278,12 +269,10 @@ function legend(colouring) {
     return Object.entries(CHANGES).map(([change, {mark, label}]) =>
       entry(change, mark, label, '', change === 'new' || change === 'gone' ? 'striped' : ''));
   }
-  return colouring !== 'owner' ? [] : data.owners.map(owner => {
-    let self = 0;
-    for (let i = 1; i < tree.size; i++) {
-      self += tree.owner(i) === owner ? tree.self[i] : 0;
-    }
-    return entry(owner.shade, owner.letter, owner.name, percent(self, tree.total[0]));
+  return colouring !== 'owner' ? [] : data.owners.flatMap(owner => {
+    const costs = fullTree.self.filter((_, i) => fullTree.owner(i) === owner);
+    const share = percent(costs.reduce((sum, cost) => sum + cost, 0), fullTree.total[0]);
+    return costs.length === 0 ? [] : [entry(owner.shade, owner.letter, owner.name, share)];
   });
 }
 
@@ -319,9 +308,34 @@ function figures() {
     : [figure(`${data.unit} per message`, tables.perMessage(now)), figure('in total', tables.inAll(now))];
 }
 
+/** Lists the user's methods, and then all others. */
+function listMethods() {
+  const list = (id, methods, heading) => {
+    const rows = tables.methods(methods, searchFor);
+    get(id).replaceChildren(...rows);
+    get(id).parentElement.hidden = rows.length === 0;
+    get(id + '-name').textContent = heading;
+  };
+  const [own, others, all] = tree.compared
+    ? ['Your methods that changed most', 'Other methods that changed most', 'Methods that changed most']
+    : ['Your most expensive methods', 'Other methods', 'Most expensive methods'];
+  list('own-methods', fullTree.ownMethods(), own);
+  list('other-methods', fullTree.otherMethods(), hasOwnCode ? others : all);
+}
+
+function noteOwnCode() {
+  const note = textContent => get('notes').append(element('li', {textContent}));
+  if (data.isOwnClass && !hasOwnCode) {
+    note('None of your own code was found in this graph, so library frames are not folded.');
+  } else if (data.ownIsGuessed) {
+    note('Any class outside the JDK and well-known libraries is shown as your code.');
+  }
+}
+
 get('figures').replaceChildren(...figures());
-get('methods-name').textContent = tree.compared ? 'Methods that changed most' : 'Most expensive methods';
-get('methods').replaceChildren(...tables.methods(searchFor));
+get('fold').hidden = !canFold;
+listMethods();
+noteOwnCode();
 offer('widths', tree.compared ? ['both', 'change', 'before', 'after'].map(name => [name, WIDTHS[name].label]) : [['after', '']], setWidths);
 offer('colouring', [tree.compared && ['change', 'change'], data.owners && ['owner', 'owner'], ['plain', 'class']].filter(Boolean), setColouring);
 focus(0);

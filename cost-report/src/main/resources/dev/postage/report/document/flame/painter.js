@@ -89,7 +89,6 @@ class Painter {
     canvas.style.width = width + 'px';
     canvas.style.height = height + 'px';
     pen.setTransform(density, 0, 0, density, 0, -from * density);
-    pen.font = this.font;
     pen.textBaseline = 'middle';
     const isVisible = i => this.top(i) + this.row > from && this.top(i) < from + height;
     for (let i = tree.caller[this.zoom]; i >= 0; i = tree.caller[i]) {
@@ -158,8 +157,11 @@ class Painter {
   }
 
   write(i, mark, left, top, width, isFound) {
-    const {pen, row} = this;
-    const text = this.fitting((mark && mark + ' ') + this.tree.label(i), width);
+    const {pen, row, tree} = this;
+    const name = (mark && mark + ' ') + tree.label(i);
+    const full = tree.hidden[i] > 0 ? `${name} (+${whole(tree.hidden[i])} folded)` : name;
+    pen.font = (tree.isOwn(i) ? 'bold ' : '') + this.font;
+    const text = this.textWidth(full) <= width ? full : this.fitting(name, width);
     pen.fillStyle = this.shade(isFound ? 'match-ink' : 'ink');
     pen.fillText(text, left, top + row / 2);
   }
@@ -205,6 +207,16 @@ class Painter {
       }
     }
     return i;
+  }
+
+  /** The own frame that is widest with its library calls; 0 if there is none. */
+  widestOwn() {
+    const {tree} = this;
+    const widths = new Float64Array(tree.size);
+    tree.nearestOwn().forEach((own, i) => {
+      widths[own] += own > 0 ? WIDTHS[this.widths].own(tree, i) : 0;
+    });
+    return widths.reduce((widest, width, i) => width > widths[widest] ? i : widest, 0);
   }
 
   /** The frame at a place, or -1. */

@@ -59,7 +59,7 @@ class Tables {
       element(column === 0 ? 'th' : 'td', {scope: 'row', textContent: text})));
     return [this.head(tree.compared ? 'Per message' : ''), element('tbody', {},
       this.row('Including callees', now, before),
-      this.row('Self', tree.self[i], tree.selfBefore[i]),
+      this.row(tree.hidden[i] > 0 ? 'Self and folded' : 'Self', tree.self[i], tree.selfBefore[i]),
       ...(tree.compared ? [exact] : []))];
   }
 
@@ -73,13 +73,13 @@ class Tables {
       this.link(tree.label(callee), tree.name(callee), () => go(callee)), tree.total[callee], tree.totalBefore[callee]));
   }
 
-  /** The methods that cost most themselves, or that changed most; a click searches for one. */
-  methods(search) {
+  /** The methods that cost most, or that changed most; a click searches for one. */
+  methods(all, search) {
     const {tree} = this;
     const size = method => Math.abs(method.self - method.selfBefore);
-    const methods = tree.methods().filter(method => size(method) > 0);
+    const methods = all.filter(method => size(method) > 0);
     methods.sort((one, other) => size(other) - size(one) || one.method - other.method);
-    return this.list('Method', methods, ({method, self, selfBefore}) => this.row(
+    return methods.length === 0 ? [] : this.list('Method', methods, ({method, self, selfBefore}) => this.row(
       this.link(tree.labels[method], tree.names[method], () => search(tree.names[method])), self, selfBefore));
   }
 

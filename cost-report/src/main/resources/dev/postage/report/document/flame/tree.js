@@ -8,6 +8,7 @@ class Tree {
     Object.assign(this, {data, size, compared: 'selfBefore' in data});
     this.caller = new Int32Array(size).fill(-1);
     this.depth = new Int32Array(size);
+    this.hidden = new Int32Array(size);
     this.end = new Int32Array(size).fill(size);
     this.method = Int32Array.from([-1, ...data.method]);
     this.self = Float64Array.from([0, ...data.self]);
@@ -68,9 +69,32 @@ class Tree {
 
   /** Who pays for a frame; nobody for threads and where there are no owners. */
   owner(i) {
-    const {owners, ownerOfClass, classOfMethod, methods} = this.data;
+    const {owners, ownerOfClass, classOfMethod, isCode} = this.data;
     const method = this.method[this.maker(i)];
-    return owners && i > 0 && methods[method] ? owners[ownerOfClass[classOfMethod[method]]] : null;
+    return owners && i > 0 && isCode[method] ? owners[ownerOfClass[classOfMethod[method]]] : null;
+  }
+
+  /** Threads, requests and allocated types have frames too, which belong neither to the user nor to a library. */
+  #isMethod(i) {
+    return i > 0 && this.data.isCode[this.method[i]] === 1;
+  }
+
+  isOwn(i) {
+    return this.#isMethod(i) && this.data.isOwnClass?.[this.data.classOfMethod[this.method[i]]] === 1;
+  }
+
+  /** The JDK and generated classes count as libraries. */
+  isLibrary(i) {
+    return this.#isMethod(i) && !this.isOwn(i);
+  }
+
+  /** For each frame, the nearest own frame on its path, which may be itself; 0 if there is none. */
+  nearestOwn() {
+    const nearest = new Int32Array(this.size);
+    for (let i = 1; i < this.size; i++) {
+      nearest[i] = this.isOwn(i) ? i : nearest[this.caller[i]];
+    }
+    return nearest;
   }
 
   /** How a frame differs from the earlier measurement, with all it called. */
@@ -112,14 +136,27 @@ class Tree {
     return found;
   }
 
-  /** What each method cost itself, with the objects it made, on all paths together. */
-  methods() {
+  /** What each own method cost, with the library code that it called. */
+  ownMethods() {
+    const nearest = this.nearestOwn();
+    return this.#byMethod(i => nearest[i]);
+  }
+
+  /** What each other method cost itself, with the objects that it allocated. */
+  otherMethods() {
+    return this.#byMethod(i => this.isOwn(this.maker(i)) ? 0 : this.maker(i));
+  }
+
+  /** Charges each frame to the method of another frame, unless that is frame 0. */
+  #byMethod(payer) {
     const count = this.names.length;
     const methods = Array.from({length: count}, (_, method) => ({method, self: 0, selfBefore: 0}));
     for (let i = 1; i < this.size; i++) {
-      const method = this.method[this.maker(i)];
-      methods[method].self += this.self[i];
-      methods[method].selfBefore += this.selfBefore[i];
+      if (payer(i) > 0) {
+        const sum = methods[this.method[payer(i)]];
+        sum.self += this.self[i];
+        sum.selfBefore += this.selfBefore[i];
+      }
     }
     return methods;
   }

@@ -33,11 +33,15 @@ final class FlameSamples {
         return service().comparedWith(new Comparison("version 1", "version 2", outline("framework-before.txt")));
     }
 
-    /** Lines of a method and what it itself executed, each indented one space further than its caller. */
     private static CallTree outline(String file) throws IOException {
+        return outline(Files.readAllLines(FOLDER.resolve(file)));
+    }
+
+    /** Lines of a method and what it itself executed, each indented one space further than its caller. */
+    static CallTree outline(List<String> lines) {
         CallTreeBuilder builder = new CallTreeBuilder();
         List<Integer> callers = new ArrayList<>(List.of(-1));
-        for (String line : Files.readAllLines(FOLDER.resolve(file))) {
+        for (String line : lines) {
             int depth = line.length() - line.stripLeading().length();
             int space = line.lastIndexOf(' ');
             int dot = line.lastIndexOf('.');
