@@ -4,6 +4,7 @@ import dev.postage.report.cli.options.VerboseOption;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;
+import dev.postage.report.cli.session.PageSources;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
@@ -50,6 +51,9 @@ final class MergeCommand implements Callable<Integer> {
             description = "Write the report as an HTML page.")
     private Optional<Path> page = Optional.empty();
 
+    @Option(names = "--no-source", description = PageSources.HELP)
+    private boolean noSource;
+
     @Option(names = "--json", paramLabel = "FILE|-", description = "Write the report as JSON.")
     private Optional<Path> json = Optional.empty();
 
@@ -91,6 +95,7 @@ final class MergeCommand implements Callable<Integer> {
     public Integer call() throws DocumentException, IOException {
         DocumentWriter writer = verbose.writer(console)
                 .to(Format.PAGE, page)
+                .withoutSource(noSource)
                 .to(Format.JSON, json)
                 .to(Format.MARKDOWN, markdown)
                 .to(Format.CHART, chart)

@@ -4,6 +4,7 @@ import dev.postage.report.cli.options.DefaultPage;
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.FlameLinks;
+import dev.postage.report.cli.session.PageSources;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.document.DocumentException;
@@ -74,6 +75,9 @@ final class ReportCommand implements Callable<Integer> {
             description = "Link to the flame graphs in this folder that are named SCENARIO*.html.")
     private Optional<Path> flames = Optional.empty();
 
+    @Option(names = "--no-source", description = PageSources.HELP)
+    private boolean noSource;
+
     @Unmatched
     private List<String> measuring = new ArrayList<>();
 
@@ -107,7 +111,9 @@ final class ReportCommand implements Callable<Integer> {
                     "-o " + output + " would overwrite the result. Choose another name, such as report.html");
         }
         ReportDocument report = saved.isPresent() ? new ReportFiles(console.directory()).read(saved.get()) : measured();
-        OutputFile.write(page, HtmlReport.render(report, FlameLinks.links(folder, page, report)));
+        OutputFile.write(
+                page,
+                HtmlReport.render(report, FlameLinks.links(folder, page, report), PageSources.of(console, noSource)));
         console.err().println("Wrote " + output);
         return report.exitCode();
     }

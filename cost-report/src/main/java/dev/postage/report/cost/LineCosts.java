@@ -10,11 +10,13 @@ import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * The steady cost by the code that asked for it, from a further run that counts by call path. Its numbers explain a verdict,
@@ -29,6 +31,7 @@ import java.util.Optional;
  * @param system the {@link SystemWork} in the steady cost
  * @param calls the trees that the lines come from, to compare with those of another version
  * @param waste the avoidable work in the steady cost
+ * @param sources what the lines were compiled from, by the binary name of their class
  */
 public record LineCosts(
         List<MeasuredLine> lines,
@@ -39,7 +42,8 @@ public record LineCosts(
         Map<Long, List<MeasuredLine>> smallerSizes,
         Counts system,
         CallTrees calls,
-        List<Waste> waste) {
+        List<Waste> waste,
+        Map<String, SourceVersion> sources) {
     /** The run was not made. */
     public static final LineCosts NONE = new LineCosts(List.of(), Map.of(), List.of(), Optional.empty());
 
@@ -52,7 +56,17 @@ public record LineCosts(
     /** Lines without the holders of a leak. */
     public LineCosts(
             List<MeasuredLine> lines, Map<String, Counts> owners, List<MeasuredLine> cold, Optional<String> problem) {
-        this(lines, owners, cold, problem, Optional.empty(), Map.of(), Counts.ZERO, CallTrees.NONE, List.of());
+        this(
+                lines,
+                owners,
+                cold,
+                problem,
+                Optional.empty(),
+                Map.of(),
+                Counts.ZERO,
+                CallTrees.NONE,
+                List.of(),
+                Map.of());
     }
 
     /** The lines of a steady cost that was counted with the agent's option {@code lines}. */
@@ -66,13 +80,23 @@ public record LineCosts(
                 Map.of(),
                 SystemWork.in(tree),
                 CallTrees.NONE,
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     /** These lines, and those of a cold start that was counted in the same way. */
     public LineCosts withCold(CallTree tree) {
         return new LineCosts(
-                lines, owners, LineCollector.linesOf(tree), problem, leaks, smallerSizes, system, calls, waste);
+                lines,
+                owners,
+                LineCollector.linesOf(tree),
+                problem,
+                leaks,
+                smallerSizes,
+                system,
+                calls,
+                waste,
+                sources);
     }
 
     /** These lines, and their call trees. */
@@ -88,22 +112,33 @@ public record LineCosts(
     }
 
     private LineCosts with(CallTrees trees) {
-        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, trees, waste);
+        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, trees, waste, sources);
     }
 
     /** These lines, and the holders of the retained memory. */
     public LineCosts withLeaks(Leaks found) {
-        return new LineCosts(lines, owners, cold, problem, Optional.of(found), smallerSizes, system, calls, waste);
+        return new LineCosts(
+                lines, owners, cold, problem, Optional.of(found), smallerSizes, system, calls, waste, sources);
     }
 
     /** These lines, and those at the smaller sizes. */
     public LineCosts withSmallerSizes(Map<Long, List<MeasuredLine>> bySize) {
-        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system, calls, waste);
+        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system, calls, waste, sources);
     }
 
     /** These lines, and the waste in them. */
     public LineCosts withWaste(List<Waste> found) {
-        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, found);
+        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, found, sources);
+    }
+
+    /** These lines, and their sources, which {@code versions} looks up by class name and file name. */
+    public LineCosts withSources(BiFunction<String, String, SourceVersion> versions) {
+        Map<String, SourceVersion> found = new HashMap<>();
+        lines.stream()
+                .map(MeasuredLine::place)
+                .filter(place -> !place.file().isEmpty())
+                .forEach(place -> found.put(place.className(), versions.apply(place.className(), place.file())));
+        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, waste, found);
     }
 
     /** These lines without the waste at some {@linkplain Waste#isAt places}. */

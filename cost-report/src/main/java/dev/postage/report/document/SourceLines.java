@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  * @param leaks what holds the retained memory; empty unless a limit on it is broken
  * @param startup the lines behind a cold start that has a notice, or that broke a limit along with the steady cost
  * @param advice the work that could be avoided, most expensive first
- * @param ignoresDate whether these lines read no date, and nothing else in the program asks for today's
+ * @param methods all lines of the methods that matter, the most important method first
+ * @param ignoresDate whether the program read the date, but neither in these lines nor to learn what day it is
  */
 public record SourceLines(
         Culprits culprits,
@@ -45,9 +46,7 @@ public record SourceLines(
         Optional<Leaks> leaks,
         Optional<Culprits> startup,
         @OmittedIfEmpty List<Waste> advice,
-
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean ignoresDate) {
+        @OmittedIfEmpty List<MethodLines> methods, @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) boolean ignoresDate) {
     private static final int MAX_BY_INSTRUCTIONS = 10;
     private static final int MAX_BY_OTHER_METRIC = 3;
 
@@ -69,27 +68,27 @@ public record SourceLines(
                 problem,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(),
-                false);
+                List.of(), List.of(), false);
     }
 
     /** Empty unless the lines were measured, or that was tried. */
     static Optional<SourceLines> of(Judged judged) {
         LineCosts lines = judged.cost().lines();
-        return lines.equals(LineCosts.NONE)
-                ? Optional.empty()
-                : Optional.of(new SourceLines(
-                        Culprits.of(judged),
-                        costliest(judged.cost()),
-                        lines.owners(),
-                        judged.comparable()
-                                .filter(before -> before.lines().isEmpty())
-                                .isPresent(),
-                        lines.problem(),
-                        lines.leaks(),
-                        startup(judged),
-                        lines.waste(),
-                        DateUse.isIncidental(judged.cost())));
+        if (lines.equals(LineCosts.NONE)) {
+            return Optional.empty();
+        }
+        Culprits culprits = Culprits.of(judged);
+        List<LineCost> costliest = costliest(judged.cost());
+        return Optional.of(new SourceLines(
+                culprits,
+                costliest,
+                lines.owners(),
+                judged.comparable().filter(before -> before.lines().isEmpty()).isPresent(),
+                lines.problem(),
+                lines.leaks(),
+                startup(judged),
+                lines.waste(),
+                MethodLines.of(judged, culprits, costliest), DateUse.isIncidental(judged.cost())));
     }
 
     private static Optional<Culprits> startup(Judged judged) {

@@ -8,6 +8,7 @@ import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.MeasuredLine;
 import dev.postage.report.cost.size.SizeSample;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.classpath.SourceMatcher;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Operations;
@@ -45,8 +46,10 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
      */
     LineCosts of(Cost cost, List<String> classes) throws InterruptedException {
         try {
+            SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
             CallTree tree = tree(cost, cost.figures().messages(), classes);
             return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
+                    .withSources(sources::of)
                     .withCalls(CallSites.of(tree, classes), CallSites.NONE)
                     .withSmallerSizes(smallerSizes(cost, classes))
                     .withWaste(new WasteSearch(runs.plan().program()).in(tree, cost));

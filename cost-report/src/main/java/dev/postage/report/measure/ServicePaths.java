@@ -9,6 +9,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Sizes;
+import dev.postage.report.launch.classpath.SourceMatcher;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
@@ -48,6 +49,7 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
         Cost any = rows.get(0).cost();
         Sizes sizes = rows.stream().anyMatch(LineRun::needsExplaining) ? plan.sizes() : Sizes.NONE;
         try {
+            SourceMatcher sources = new SourceMatcher(plan.program().classPath());
             List<ServiceSnapshot> snapshots = ServiceRounds.withRows(
                     byPath(
                             any.runs().lower().n(),
@@ -74,6 +76,7 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
                                                                     repeats.test(row)
                                                                             ? List.of()
                                                                             : waste.in(tree, row.cost())))
+                                            .withSources(sources::of)
                                             .withSmallerSizes(smaller.lines(rowOf(row))),
                                     row,
                                     judge)

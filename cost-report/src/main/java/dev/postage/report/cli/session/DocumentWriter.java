@@ -31,6 +31,7 @@ public final class DocumentWriter {
     private final Map<Format, Path> files = new EnumMap<>(Format.class);
     private boolean showsLines;
     private String previewed = "";
+    private boolean noSource;
 
     /** The kinds of files, in the order in which they are written. */
     public enum Format {
@@ -70,6 +71,12 @@ public final class DocumentWriter {
         previewed = TerminalReport.preview(document, console.coloured(terminal()));
         terminal().print(new Annotations(console).plain(previewed));
         terminal().flush();
+    }
+
+    /** Sets whether the page leaves out the source text. */
+    public DocumentWriter withoutSource(boolean omitted) {
+        noSource = omitted;
+        return this;
     }
 
     /** The files that it writes, including those that the shell may have redirected the terminal to. */
@@ -166,7 +173,7 @@ public final class DocumentWriter {
             String text = switch (format) {
                 case JSON -> document.json();
                 case MARKDOWN -> markdown;
-                case PAGE -> HtmlReport.render(document, List.of());
+                case PAGE -> HtmlReport.render(document, List.of(), PageSources.of(console, noSource));
                 case CHART -> CostChart.svg("What one message costs, in instructions", parts);
                 case JUNIT_XML -> JUnitXml.render(document);
                 case CODE_QUALITY -> CodeQualityJson.render(document, new Annotations(console).sources());

@@ -83,6 +83,13 @@ public final class LineGrowth {
                 .toList();
     }
 
+    /** How much each line itself has grown, in the order of {@code now}. */
+    public static List<Counts> ofEach(List<RecordedLine> before, List<MeasuredLine> now) {
+        return LineMatcher.match(now, before).stream()
+                .map(line -> line.growth(Counts::instructions).counts())
+                .toList();
+    }
+
     private static LineCost sum(List<Share> shares, ToDoubleFunction<Counts> weight) {
         Share most = Collections.max(
                 shares, Comparator.comparingDouble(share -> weight.applyAsDouble(share.growth.counts())));

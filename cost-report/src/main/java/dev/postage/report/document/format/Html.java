@@ -66,7 +66,7 @@ record Html(String markup) {
         return span instanceof Text.Code ? text(span.text()).in("code") : text(span.text());
     }
 
-    private static Html breakableAtDots(String name) {
+    static Html breakableAtDots(String name) {
         return new Html(text(name).markup.replace(".", ".<wbr>"));
     }
 }

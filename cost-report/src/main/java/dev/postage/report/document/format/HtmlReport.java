@@ -4,10 +4,14 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.ReportSections;
+import dev.postage.report.document.section.scenario.SourceSection;
 import dev.postage.report.document.text.Resources;
 import dev.postage.report.document.text.XmlEscaper;
+import dev.postage.report.files.SourceText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,21 +22,31 @@ public final class HtmlReport {
     private HtmlReport() {}
 
     /**
-     * Renders the page. The same report always gives the same text.
+     * Renders the page without source text. The same report always gives the same text.
      *
      * @param flames the flame graphs to link to, in the order to show them
      */
     public static String render(ReportDocument report, List<FlameLink> flames) {
+        return render(report, flames, Optional.empty());
+    }
+
+    /** The same with the source text, if {@code sources} is there to look up files by name. */
+    public static String render(
+            ReportDocument report, List<FlameLink> flames, Optional<Function<String, List<SourceText>>> sources) {
         Page page = ReportSections.page(
                 report,
                 scenario -> flames.stream()
                         .filter(flame -> flame.scenario().equals(scenario))
                         .map(flame -> Text.of(new Text.Link(flame.title(), flame.address())))
-                        .toList());
+                        .toList(),
+                new SourceSection(report, sources).section());
         HtmlWriter writer = new HtmlWriter();
         Html content = writer.sections(page.sections());
         Map<String, String> values = Map.of(
-                "style", Resources.text(HtmlReport.class, "report.css") + writer.tabRules(),
+                "style",
+                        Resources.text(HtmlReport.class, "report.css")
+                                + Resources.text(HtmlReport.class, "source.css")
+                                + writer.tabRules(),
                 "colour", Html.cssClass(page.tone()),
                 "headline", XmlEscaper.escaped(page.headline()),
                 "counts", XmlEscaper.escaped(page.summary()),

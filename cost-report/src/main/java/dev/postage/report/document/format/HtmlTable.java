@@ -43,7 +43,7 @@ final class HtmlTable {
                 .inBlock("tr");
     }
 
-    private static Html cell(Cell cell, String tag) {
+    static Html cell(Cell cell, String tag) {
         Html content = Html.text(cell.text());
         if (cell.kind() == Cell.Kind.VERDICT || cell.text().tone() != Tone.PLAIN) {
             content = content.in(span(cell.kind() == Cell.Kind.VERDICT ? "verdict" : "", cell.text()));

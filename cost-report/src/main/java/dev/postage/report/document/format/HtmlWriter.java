@@ -2,6 +2,7 @@ package dev.postage.report.document.format;
 
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.LineCharts;
+import dev.postage.report.document.layout.Listings;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
@@ -75,6 +76,9 @@ final class HtmlWriter {
         }
         if (block instanceof Block.Tabs tabs) {
             return tabs(tabs.tabs());
+        }
+        if (block instanceof Listings listings) {
+            return HtmlListings.of(listings);
         }
         if (block instanceof LineCharts charts) {
             return HtmlLineChart.of(charts);

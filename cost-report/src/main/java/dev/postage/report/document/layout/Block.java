@@ -7,6 +7,7 @@ import java.util.List;
 public sealed interface Block
         permits Table,
                 LineCharts,
+                Listings,
                 Block.Paragraph,
                 Block.Explanation,
                 Block.Items,

@@ -42,21 +42,31 @@ public final class ReportSections {
 
     /** The whole report, with the links to flame graphs that {@code flameLinks} looks up by scenario name. */
     public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks) {
-        return page(report, flameLinks, Verbosity.BRIEF, true);
+        List<Section> lines = report.upgrade().isEmpty()
+                ? List.of(new ExpensiveLines(report).forPage(leadIf(failures(report) == 0)))
+                : List.of();
+        return page(report, flameLinks, lines, Verbosity.BRIEF, true);
+    }
+
+    /** The same with the source code in place of the table of expensive lines. */
+    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, Section source) {
+        return page(report, flameLinks, List.of(source), Verbosity.BRIEF, true);
     }
 
     /** The report without the tests that a terminal has no room for. */
     public static Page forTerminal(ReportDocument report, Verbosity verbosity) {
-        return page(report, scenario -> List.of(), verbosity, false);
+        return page(report, scenario -> List.of(), List.of(), verbosity, false);
     }
 
     private static Page page(
-            ReportDocument report, Function<String, List<Text>> flameLinks, Verbosity verbosity, boolean withRest) {
+            ReportDocument report,
+            Function<String, List<Text>> flameLinks,
+            List<Section> lines,
+            Verbosity verbosity,
+            boolean withRest) {
         List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report, failures(report) == 0)));
         sections.addAll(notices(report, verbosity));
-        if (withRest && report.upgrade().isEmpty()) {
-            sections.add(new ExpensiveLines(report).forPage(leadIf(failures(report) == 0)));
-        }
+        sections.addAll(lines);
         Overview overview = new Overview(report, comparesCommits(report) && !verbosity.verbose());
         sections.addAll(overview.notes(Notes.warnings(report)));
         if (!report.hasOnlySuites()) {

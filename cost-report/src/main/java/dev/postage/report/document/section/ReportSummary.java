@@ -21,6 +21,9 @@ final class ReportSummary {
     private ReportSummary() {}
 
     static String headline(ReportDocument report) {
+        if (hasNoLimits(report)) {
+            return "What your code costs";
+        }
         return switch (report.outcome()) {
             case WITHIN_LIMITS ->
                 report.scenarios().isEmpty() && report.suites().isEmpty()
@@ -37,6 +40,9 @@ final class ReportSummary {
     }
 
     static Tone tone(ReportDocument report) {
+        if (hasNoLimits(report)) {
+            return Tone.PLAIN;
+        }
         return switch (report.outcome()) {
             case WITHIN_LIMITS ->
                 anyUnchecked(report)
@@ -48,6 +54,15 @@ final class ReportSummary {
             case NOT_COMPARABLE -> Tone.WARNING;
             default -> Tone.BAD;
         };
+    }
+
+    private static boolean hasNoLimits(ReportDocument report) {
+        List<Account.Result> results = Stream.concat(
+                        report.scenarios().stream().map(Account::of),
+                        report.suites().stream().flatMap(suite -> Account.of(suite).stream()))
+                .distinct()
+                .toList();
+        return report.exitCode() == 0 && !anyUnchecked(report) && results.equals(List.of(Account.Result.NO_LIMITS));
     }
 
     private static long accepted(ReportDocument report) {

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** A place that a class loader reads class files from. */
@@ -26,6 +28,9 @@ sealed interface ClassContainer {
      */
     Map<String, byte[]> read(Set<String> files, int javaRelease) throws IOException;
 
+    /** The latest time at which one of its class files can have been compiled. */
+    Instant written(String name) throws IOException;
+
     /** A folder of packages. */
     record Folder(Path root) implements ClassContainer {
         @Override
@@ -42,6 +47,11 @@ sealed interface ClassContainer {
                 }
             }
             return found;
+        }
+
+        @Override
+        public Instant written(String name) throws IOException {
+            return Files.getLastModifiedTime(root.resolve(name)).toInstant();
         }
 
         private boolean has(String name) {
@@ -63,6 +73,7 @@ sealed interface ClassContainer {
     record Archive(Path file, Optional<String> nested, String folder, Set<String> entries) implements ClassContainer {
         private static final String VERSIONS = "META-INF/versions/";
         private static final int FIRST_VERSION = 9;
+        private static final long ZIP_RESOLUTION_MILLIS = 2_000;
 
         @Override
         public Stream<String> classNames() {
@@ -91,6 +102,20 @@ sealed interface ClassContainer {
                 }
             }
             return found;
+        }
+
+        @Override
+        public Instant written(String name) throws IOException {
+            Instant packed = Files.getLastModifiedTime(file).toInstant();
+            try (ZipFile zip = new ZipFile(file.toFile())) {
+                ZipEntry entry = zip.getEntry(nested.orElse(folder + name));
+                // a reproducible build gives all entries the same made-up time
+                if (entry == null || zip.stream().allMatch(other -> other.getTime() == entry.getTime())) {
+                    return packed;
+                }
+                Instant compiled = Instant.ofEpochMilli(entry.getTime() + ZIP_RESOLUTION_MILLIS);
+                return compiled.isBefore(packed) ? compiled : packed;
+            }
         }
 
         private String newest(String entry, int javaRelease) {

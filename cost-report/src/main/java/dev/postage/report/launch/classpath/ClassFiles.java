@@ -3,6 +3,7 @@ package dev.postage.report.launch.classpath;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,19 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
             }
         }
         return found;
+    }
+
+    /** The latest time at which a class can have been compiled; {@link Instant#MIN} if it is not found. */
+    Instant written(String className) throws IOException {
+        String file = className.replace('.', '/') + ClassContainer.SUFFIX;
+        for (CodeSource source : sources()) {
+            if (!source.container()
+                    .read(Set.of(file), Runtime.version().feature())
+                    .isEmpty()) {
+                return source.container().written(file);
+            }
+        }
+        return Instant.MIN;
     }
 
     /** The binary names of all classes. */

@@ -55,6 +55,14 @@ final class Project {
         return false;
     }
 
+    /** The files that the modules have compiled for this binary name. */
+    List<Path> classFiles(String className) {
+        String name = className.substring(className.lastIndexOf('.') + 1) + ClassContainer.SUFFIX;
+        return foldersOf(Prefixes.packageOf(className)).stream()
+                .flatMap(folder -> existing(folder, name).stream())
+                .toList();
+    }
+
     private List<Path> foldersOf(String packageName) {
         if (!packageFolders.containsKey(packageName)) {
             String last = packageName.substring(packageName.lastIndexOf('.') + 1);

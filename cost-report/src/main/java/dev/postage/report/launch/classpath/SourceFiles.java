@@ -1,5 +1,6 @@
 package dev.postage.report.launch.classpath;
 
+import dev.postage.report.files.SourceText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,10 +51,7 @@ public final class SourceFiles {
      * @param fileName the name of its source file as the class file records it, such as {@code Tariff.kt}
      */
     public Optional<String> find(String className, String fileName) {
-        if (byName.isEmpty()) {
-            index(root, false);
-        }
-        List<Path> candidates = byName.getOrDefault(fileName, List.of()).stream()
+        List<Path> candidates = named(fileName)
                 .filter(file -> declaredPackage(file).equals(Prefixes.packageOf(className)))
                 .toList();
         candidates = preferring(candidates, file -> file.startsWith(directory));
@@ -64,16 +62,35 @@ public final class SourceFiles {
 
     /** The lines of the file that {@link #find} finds; empty if there is none, or if it cannot be read. */
     public List<String> lines(String className, String fileName) {
-        Optional<Path> file = find(className, fileName).map(root::resolve);
+        return file(className, fileName)
+                .flatMap(this::read)
+                .map(SourceText::lines)
+                .orElse(List.of());
+    }
+
+    /** All readable files with this name, in any folder. */
+    public List<SourceText> texts(String fileName) {
+        return named(fileName).flatMap(file -> read(file).stream()).toList();
+    }
+
+    Optional<Path> file(String className, String fileName) {
+        return find(className, fileName).map(root::resolve);
+    }
+
+    Optional<SourceText> read(Path file) {
         try {
-            return file.isEmpty()
-                    ? List.of()
-                    : new String(Files.readAllBytes(file.get()), StandardCharsets.UTF_8)
-                            .lines()
-                            .toList();
+            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return Optional.of(new SourceText(relative(file), text.lines().toList()));
         } catch (IOException e) {
-            return List.of();
+            return Optional.empty();
         }
+    }
+
+    private Stream<Path> named(String fileName) {
+        if (byName.isEmpty()) {
+            index(root, false);
+        }
+        return byName.getOrDefault(fileName, List.of()).stream();
     }
 
     private Optional<Path> above(Predicate<Path> wanted) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.postage.report.browser.Chromium;
 import dev.postage.report.browser.Tab;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.sample.SampleSource;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +51,29 @@ final class HtmlReportBrowserTest {
             tab.print("report");
             assertThat(tab.requests()).isEmpty();
             assertThat(tab.errors()).isEmpty();
+        }
+    }
+
+    @Test
+    void theFirstScreenShowsTheUsersCodeAndNoNameIsBroken(@TempDir Path folder) throws Exception {
+        Path page = Files.writeString(
+                folder.resolve("report.html"),
+                HtmlReport.render(
+                        SampleSource.report(false), List.of(), Optional.of(name -> List.of(SampleSource.FILE))));
+        try (Chromium browser = Chromium.start();
+                Tab tab = browser.open(page.toUri(), 1400, 900)) {
+            assertThat(tab.text("h1")).isEqualTo("What your code costs");
+            for (int width : new int[] {1400, 390}) {
+                tab.resize(width, 900);
+                assertThat(tab.evaluate(FIRST_SCREEN).asText())
+                        .containsSubsequence("return zone.matches(", "2,400", "Keep a Pattern.");
+                assertThat(tab.evaluate("[...document.querySelectorAll('th code')].find(name =>"
+                                        + " name.textContent.includes('Tariff.java:8')).getClientRects().length")
+                                .asInt())
+                        .isOne();
+                looksRight(tab, width, "light");
+                looksRight(tab, width, "dark");
+            }
         }
     }
 
@@ -121,6 +146,13 @@ final class HtmlReportBrowserTest {
                         tab.evaluate("document.documentElement.scrollHeight").asInt()));
         tab.screenshot("report-" + width + "-" + scheme);
     }
+
+    /** The text of the cells that can be seen without scrolling. */
+    private static final String FIRST_SCREEN = """
+            [...document.querySelectorAll('td')].filter(cell => {
+              const box = cell.getBoundingClientRect();
+              return box.width > 0 && box.bottom <= innerHeight && box.right <= innerWidth;
+            }).map(cell => cell.innerText).join(' ')""";
 
     /** Texts whose colour and background differ by less than WCAG's 4.5 to 1. */
     private static final String CONTRAST = """

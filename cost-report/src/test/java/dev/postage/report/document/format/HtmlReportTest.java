@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.sample.SampleReports;
+import dev.postage.report.sample.SampleSource;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
@@ -28,7 +29,8 @@ final class HtmlReportTest {
         assertThat(page(SampleReports.breaches()))
                 .contains("<h1>A message costs more than its limit</h1>")
                 .contains("5 scenarios: 2 pass (improved: 1), 3 fail");
-        assertThat(page(SampleReports.loops())).contains("<h1>All limits are met</h1>");
+        assertThat(page(SampleReports.loops())).contains("<h1>All limits are met</h1>", "measure with --lines");
+        assertThat(HtmlReport.render(SampleSource.report(false), List.of())).contains("<h1>What your code costs</h1>");
         assertThat(page(new Report(List.of(), false))).contains("<h1>Nothing was measured</h1>");
     }
 

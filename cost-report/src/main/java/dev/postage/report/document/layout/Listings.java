@@ -1,0 +1,27 @@
+package dev.postage.report.document.layout;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The source of some methods, with the cost of each line. Only the HTML page shows it. */
+public record Listings(List<Listing> methods) implements Block {
+    /**
+     * One method.
+     *
+     * @param id unique in the page, and made of letters, digits and hyphens
+     * @param missing why there is no source text; empty if there is, or if it was left out on purpose
+     * @param columns the names of each row's numbers
+     */
+    public record Listing(String id, String name, String path, String missing, List<String> columns, List<Row> rows) {}
+
+    /**
+     * One line.
+     *
+     * @param code its source text, if that is shown
+     * @param description what costs most in it
+     * @param percent its share of the instructions, from 0 to 100
+     * @param notes findings to show below it
+     */
+    public record Row(
+            int line, Optional<String> code, String description, long percent, List<Cell> numbers, List<Text> notes) {}
+}

@@ -1,0 +1,180 @@
+package dev.postage.report.document.section.scenario;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.MethodLines;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SourceLines;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Listings;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.diagnosis.LineSections;
+import dev.postage.report.document.section.table.ServiceRows;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.files.SourceText;
+import dev.postage.report.verdict.Culprits;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The methods that matter, with each line's cost, growth and advice beside its source. It is for the HTML page. */
+public final class SourceSection {
+    private static final String TITLE = "Your most expensive lines";
+    private static final int OPEN_SCENARIOS = 3;
+
+    private final ReportDocument report;
+    private final Optional<Function<String, List<SourceText>>> files;
+
+    /** @param files looks up source files by name; empty to leave their text out */
+    public SourceSection(ReportDocument report, Optional<Function<String, List<SourceText>>> files) {
+        this.report = report;
+        this.files = files;
+    }
+
+    /** A result without the lines of whole methods gets a table of its most expensive ones. */
+    public Section section() {
+        Prominence prominence = report.upgrade().isEmpty() ? Prominence.LEAD : Prominence.DETAIL;
+        List<Measured> scenarios = report.measured().stream()
+                .filter(each ->
+                        each.sourceLines().isPresent() && !lines(each).methods().isEmpty())
+                .filter(each -> !ServiceRows.sumsUpRows(report, each)
+                        || !each.culprits().lines().isEmpty())
+                .sorted(Comparator.comparing(
+                                (Measured each) -> each.culprits().lines().isEmpty())
+                        .thenComparingInt(each -> -lines(each).advice().size()))
+                .toList();
+        if (scenarios.isEmpty()) {
+            Section table = new ExpensiveLines(report).forPage(prominence);
+            return table.content().isEmpty() ? whyNone() : table;
+        }
+        Content content = new Content();
+        for (int i = 0; i < scenarios.size(); i++) {
+            Measured scenario = scenarios.get(i);
+            String id = "source-" + i;
+            List<MethodLines> methods = lines(scenario).methods();
+            Listings listings = new Listings(IntStream.range(0, methods.size())
+                    .mapToObj(at -> listing(id + "-" + at, scenario, methods.get(at)))
+                    .toList());
+            String name = scenario.name() + ": "
+                    + Numbers.cost(scenario.steady().of(Metric.INSTRUCTIONS)) + " instructions per message";
+            content.add(new Block.Details(id, name, i < OPEN_SCENARIOS, List.of(listings)));
+        }
+        return content.explanation(
+                        "A line's cost is per message. It includes the JDK and library code that the line calls,"
+                                + " but not your other lines."
+                                + (files.isEmpty() ? " The source text was left out of this page." : ""))
+                .toSection(TITLE, Tone.STRONG, prominence);
+    }
+
+    private Section whyNone() {
+        Content content = new Content();
+        report.measured().stream()
+                .filter(each -> report.upgrade().isEmpty() && !each.comesFromTest())
+                .map(each -> each.sourceLines()
+                        .map(LineSections::whyNone)
+                        .orElse(Optional.of("This result has no source lines. To see them, measure with --lines.")))
+                .flatMap(Optional::stream)
+                .distinct()
+                .forEach(content::paragraph);
+        return content.toSection(TITLE, Tone.STRONG, Prominence.FINDING);
+    }
+
+    private static SourceLines lines(Measured scenario) {
+        return scenario.sourceLines().orElseThrow();
+    }
+
+    private Listings.Listing listing(String id, Measured scenario, MethodLines method) {
+        List<SourceText> candidates =
+                files.map(named -> named.apply(method.file())).orElse(List.of());
+        Optional<SourceText> text = method.source()
+                .digest()
+                .flatMap(digest -> candidates.stream()
+                        .filter(each -> each.digest().equals(digest))
+                        .findFirst());
+        String missing = method.source()
+                .problem()
+                .orElse(method.file()
+                        + (candidates.isEmpty()
+                                ? " was not found. Write the report in the folder of its project."
+                                : " has changed since the measurement. Measure again, or check out that version."));
+        Map<Integer, String> code =
+                text.map(found -> MethodExcerpt.of(method, found)).orElse(Map.of());
+        Map<Integer, Listings.Row> rows = new TreeMap<>();
+        code.forEach((line, source) ->
+                rows.put(line, new Listings.Row(line, Optional.of(source), "", 0, List.of(), List.of())));
+        long total = scenario.steady().of(Metric.INSTRUCTIONS).difference();
+        for (MethodLines.Line line : method.lines()) {
+            // Kotlin numbers some inlined code beyond the end of the file
+            String own = text.isPresent() && !code.containsKey(line.line()) ? "inlined code" : "its own instructions";
+            rows.put(
+                    line.line(),
+                    new Listings.Row(
+                            line.line(),
+                            Optional.ofNullable(code.get(line.line())),
+                            line.description().isEmpty() ? own : line.description(),
+                            total <= 0
+                                    ? 0
+                                    : Math.max(
+                                            0,
+                                            Math.min(
+                                                    100,
+                                                    Math.round(100.0
+                                                            * line.counts().instructions()
+                                                            / total))),
+                            Stream.of(Metric.values())
+                                    .map(metric -> cell(metric, line, scenario.messages()))
+                                    .toList(),
+                            notes(scenario, other -> method.has(other) && other.line() == line.line())));
+        }
+        return new Listings.Listing(
+                id,
+                method.className().replaceFirst(".*\\.", "") + "." + method.method(),
+                text.map(SourceText::path).orElse(method.file()),
+                text.isPresent() || files.isEmpty() ? "" : "The source is not shown: " + missing,
+                Stream.of(Metric.values()).map(MetricWords::scaledName).toList(),
+                List.copyOf(rows.values()));
+    }
+
+    private static Cell cell(Metric metric, MethodLines.Line line, long messages) {
+        long cost = metric.of(line.counts());
+        long growth = line.growth().map(metric::of).orElse(0L);
+        Cell cell = Cell.number(cost <= 0 ? "" : perMessage(cost, messages));
+        return growth == 0
+                ? cell
+                : cell.withNote(Text.of((growth > 0 ? "+" : "") + perMessage(growth, messages))
+                        .in(growth > 0 ? Tone.BAD : Tone.GOOD));
+    }
+
+    private static String perMessage(long total, long messages) {
+        return Numbers.brief(Numbers.value(new Amount(total, messages)));
+    }
+
+    private static List<Text> notes(Measured scenario, Predicate<LineCost> here) {
+        List<Text> notes = new ArrayList<>();
+        Culprits culprits = scenario.culprits();
+        if (culprits.compared() && !culprits.cold() && culprits.lines().stream().anyMatch(here)) {
+            notes.add(
+                    Text.of("This line adds to the growth that broke a limit.").in(Tone.BAD));
+        }
+        lines(scenario).advice().stream()
+                .filter(waste -> here.test(waste.line()))
+                .forEach(waste -> notes.add(
+                        Text.of(waste.problem() + ". " + waste.remedy()).in(Tone.WARNING)));
+        return notes;
+    }
+}
