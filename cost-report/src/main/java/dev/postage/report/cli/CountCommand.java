@@ -87,7 +87,9 @@ final class CountCommand extends LaunchingCommand {
             throw new UsageException((exact ? "--exact" : "--prove")
                     + " cannot be combined with --varies, because numbers that vary are not exact");
         }
-        reporting.showLinesUnlessChecking();
+        if (!exact && !reporting.prove()) {
+            reporting.showLinesUnlessChecking();
+        }
         Baselines baselines = new Baselines(console.directory().resolve("baselines"));
         if (BenchmarkSuite.isStartedBy(plan.program())) {
             List<ScenarioPlan> cases = Benchmarks.cases(plan, console::note);

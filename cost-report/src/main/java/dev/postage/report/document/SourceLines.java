@@ -46,7 +46,10 @@ public record SourceLines(
         Optional<Leaks> leaks,
         Optional<Culprits> startup,
         @OmittedIfEmpty List<Waste> advice,
-        @OmittedIfEmpty List<MethodLines> methods, @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) boolean ignoresDate) {
+        @OmittedIfEmpty List<MethodLines> methods,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean ignoresDate) {
     private static final int MAX_BY_INSTRUCTIONS = 10;
     private static final int MAX_BY_OTHER_METRIC = 3;
 
@@ -68,7 +71,9 @@ public record SourceLines(
                 problem,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(), List.of(), false);
+                List.of(),
+                List.of(),
+                false);
     }
 
     /** Empty unless the lines were measured, or that was tried. */
@@ -88,7 +93,8 @@ public record SourceLines(
                 lines.leaks(),
                 startup(judged),
                 lines.waste(),
-                MethodLines.of(judged, culprits, costliest), DateUse.isIncidental(judged.cost())));
+                MethodLines.of(judged, culprits, costliest),
+                DateUse.isIncidental(judged.cost())));
     }
 
     private static Optional<Culprits> startup(Judged judged) {

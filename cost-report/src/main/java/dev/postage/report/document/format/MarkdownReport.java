@@ -77,7 +77,8 @@ public final class MarkdownReport {
         return switch (tone) {
             case BAD -> "\u274c";
             case WARNING -> "\u26a0\ufe0f";
-            default -> "\u2705";
+            case GOOD, IMPROVED -> "\u2705";
+            default -> "\u2139\ufe0f";
         };
     }
 

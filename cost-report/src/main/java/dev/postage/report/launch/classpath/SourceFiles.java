@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,10 @@ public final class SourceFiles {
 
     private static final Pattern TEST_FOLDER = Pattern.compile("(^|/)src/(test\\w*|\\w+Test)/");
 
+    /** Outside a project, the working directory may be a whole home folder or disk. */
+    private static final int MAX_FOLDERS_WITHOUT_PROJECT = 2_000;
+
+    private final int maxFolders;
     private final Path directory;
     private final Path root;
     private final Map<String, List<Path>> byName = new HashMap<>();
@@ -37,11 +43,12 @@ public final class SourceFiles {
      */
     public SourceFiles(Path directory, Map<String, String> environment) {
         this.directory = directory.toAbsolutePath().normalize();
-        this.root = above(folder -> Files.exists(folder.resolve(".git")))
+        Optional<Path> project = above(folder -> Files.exists(folder.resolve(".git")))
                 .or(() -> above(folder -> CHECKOUT_VARIABLES.stream()
                         .anyMatch(name -> folder.toString().equals(environment.get(name)))))
-                .or(() -> Project.root(this.directory))
-                .orElse(this.directory);
+                .or(() -> Project.root(this.directory));
+        this.root = project.orElse(this.directory);
+        this.maxFolders = project.isPresent() ? Integer.MAX_VALUE : MAX_FOLDERS_WITHOUT_PROJECT;
     }
 
     /**
@@ -88,7 +95,10 @@ public final class SourceFiles {
 
     private Stream<Path> named(String fileName) {
         if (byName.isEmpty()) {
-            index(root, false);
+            Deque<Path> open = new ArrayDeque<>(List.of(root));
+            for (int folders = 0; folders < maxFolders && !open.isEmpty(); folders++) {
+                index(open.remove(), open);
+            }
         }
         return byName.getOrDefault(fileName, List.of()).stream();
     }
@@ -98,13 +108,14 @@ public final class SourceFiles {
     }
 
     /** Below {@code src}, a folder named {@code build} or {@code target} is a package. */
-    private void index(Path folder, boolean inSources) {
+    private void index(Path folder, Deque<Path> open) {
+        boolean inSources = ("/" + relative(folder) + "/").contains("/src/");
         for (Path child : Folders.children(folder)) {
             String name = Folders.name(child);
             if (!Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
                 byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(child);
             } else if (!name.startsWith(".") && (inSources || !Project.isGenerated(child))) {
-                index(child, inSources || name.equals("src"));
+                open.add(child);
             }
         }
     }

@@ -168,7 +168,7 @@ public final class ExpensiveLines {
     private static List<Entry> of(Measured scenario, List<Entry> some) {
         return some.stream()
                 .filter(entry -> entry.scenario.name().equals(scenario.name()))
-                .sorted(Comparator.comparingInt(Entry::rank))
+                .sorted(Comparator.comparingLong(entry -> -entry.line.counts().instructions()))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.postage.report.document.section.scenario;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.waste.WasteRule;
 import dev.postage.report.document.Costs;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
@@ -102,6 +103,10 @@ public final class SelfCheckSections {
         long notable = Math.max(measured.messages(), measured.steady().bytes().difference() / NOTABLE_FRACTION);
         return madeByVmPerMessage(measured)
                 .filter(bytes -> bytes.difference() >= notable)
+                // advice on the exception says more, and the self-checks still have the number
+                .filter(bytes -> measured.sourceLines().stream()
+                        .flatMap(lines -> lines.advice().stream())
+                        .noneMatch(waste -> waste.rule().equals(WasteRule.ROUTINE_EXCEPTION.id())))
                 .map(bytes -> measured.name() + ": the JVM itself allocates another "
                         + Numbers.brief(Numbers.value(bytes))
                         + " bytes per message, as it does for stack traces. They are not in the table.");
