@@ -13,7 +13,7 @@ import java.util.Map;
 public record CommitMessages(List<AcceptLine> lines, List<String> warnings) {
     private static final int MAX_QUOTED = 100;
 
-    /** @param messages by the abbreviated hashes of their commits, the newest first */
+    /** Parses messages, which are keyed by the abbreviated hashes of their commits, the newest first. */
     public static CommitMessages of(Map<String, String> messages) {
         List<AcceptLine> lines = new ArrayList<>();
         List<String> warnings = new ArrayList<>();

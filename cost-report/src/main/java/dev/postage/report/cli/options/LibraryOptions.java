@@ -29,7 +29,7 @@ public final class LibraryOptions {
                     "A shell command to run before each release is measured, such as a code generator. {version} is replaced by the release here, in --sources and in the program's arguments.")
     private Optional<String> preparation = Optional.empty();
 
-    /** @param library its coordinates */
+    /** Applies the options to the library with these coordinates. */
     public LibrarySetup setup(String library) {
         return new LibrarySetup(library, others, sources, preparation);
     }

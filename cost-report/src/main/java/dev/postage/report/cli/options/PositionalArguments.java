@@ -13,7 +13,7 @@ import picocli.CommandLine;
  */
 public record PositionalArguments(List<String> names, Optional<List<String>> program) {
 
-    /** @param words all positional arguments, as picocli collects them */
+    /** Splits the positional arguments, as picocli collects them, at {@code --}. */
     public static PositionalArguments of(CommandLine line, List<String> words) {
         List<String> all = line.getParseResult().originalArgs();
         int dashes = all.indexOf("--");

@@ -55,7 +55,7 @@ public final class SuiteCache {
      * @param libraries a digest of each module's
      * @param unreached the modules whose tests did not run
      */
-    public record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached) {
+    record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached) {
         boolean covers(CountedSuites now) {
             boolean lacksCode = !unreached.isEmpty()
                     && !suites.methods().keySet().containsAll(now.classes().keySet());

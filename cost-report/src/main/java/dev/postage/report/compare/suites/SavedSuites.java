@@ -50,7 +50,7 @@ public record SavedSuites(
 
     record Method(String name, String digest) {}
 
-    /** @param scratch a folder for temporary files */
+    /** Turns counts into baselines, with a scratch folder for temporary files. */
     public static SavedSuites of(CountedSuites counted, Path scratch) throws IOException {
         Map<String, String> baselines = new TreeMap<>();
         Map<String, Trouble> troubles = new LinkedHashMap<>(counted.troubles());

@@ -32,7 +32,7 @@ public record LoopResult(
         samples = List.copyOf(samples);
     }
 
-    /** @param samples one or more */
+    /** Summarises one or more samples. */
     public static LoopResult of(String name, List<Sample> samples, Optional<Delay> delay) {
         return new LoopResult(
                 name,

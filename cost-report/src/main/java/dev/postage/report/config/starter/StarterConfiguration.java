@@ -34,7 +34,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
 
     private static final int MAX_IN_LINE = 4;
 
-    /** @param slow whether a run takes so long that the usual time limit may be too short */
+    /** The file's text, with a longer time limit if the runs are slow. */
     public String text(boolean slow) {
         List<String> lines = new ArrayList<>(List.of(
                 "# Cost limits per message. 'postage check' measures the scenarios and fails if a limit is"

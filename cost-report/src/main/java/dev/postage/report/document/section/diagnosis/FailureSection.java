@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public final class FailureSection {
     private FailureSection() {}
 
-    /** @param verbose whether SQL statements are shown in full */
+    /** The broken limits and their causes. Only a verbose report shows SQL statements in full. */
     public static Section of(ReportDocument report, boolean verbose) {
         Content content = new Content();
         for (Measured measured : report.measured()) {

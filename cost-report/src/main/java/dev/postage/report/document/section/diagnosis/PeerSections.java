@@ -107,7 +107,7 @@ public final class PeerSections {
                 kinds.stream().filter(kind -> !others.contains(kind)).toList(), ", ", 2, "option");
     }
 
-    /** @param verbose whether every peer and statement is listed */
+    /** The details of the peers. Only a verbose report lists every peer and statement. */
     public static Section details(ReportDocument report, boolean verbose) {
         Content content = new Content();
         for (Measured measured : report.measured()) {

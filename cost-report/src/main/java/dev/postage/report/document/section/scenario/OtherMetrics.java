@@ -145,7 +145,7 @@ public final class OtherMetrics {
                         .sum();
     }
 
-    /** @param verbose whether every item is listed, and not only the first SQL statements and retained types */
+    /** The first SQL statements and retained types, or every item in a verbose report. */
     public static Section items(ReportDocument report, boolean verbose) {
         return ofEach(report, measured -> items(measured, verbose))
                 .toUntitledSection("Statements and retained types", Prominence.DETAIL);

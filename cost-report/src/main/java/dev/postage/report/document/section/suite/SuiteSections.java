@@ -32,6 +32,8 @@ public final class SuiteSections {
     }
 
     /**
+     * The suite's sections in their order.
+     *
      * @param costs the prominence of the cost table
      * @param withRest whether the tests that it has no room for get a section, which takes long for thousands
      */
