@@ -71,7 +71,7 @@ public final class TimeNotes {
                 .toList();
         return methods.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The estimated time leaves out native code whose cost is unknown: "
+                : Optional.of("The estimated time leaves out native code in "
                         + PlainText.abridged(methods, ", ", MAX_NAMED, "method") + ".");
     }
 

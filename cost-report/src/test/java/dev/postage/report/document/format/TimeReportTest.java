@@ -172,7 +172,7 @@ final class TimeReportTest {
                         HtmlReport.render(report, List.of()),
                         TestOutput.render(report)))
                 .allSatisfy(text -> assertThat(text)
-                        .containsOnlyOnce("leaves out native code whose cost is unknown: com.acme.Zstd.compress.")
+                        .containsOnlyOnce("leaves out native code in com.acme.Zstd.compress.")
                         .doesNotContain("Zstd.version"));
     }
 

@@ -33,6 +33,9 @@ public final class ExpensiveLines {
     private static final long MIN_PERCENT = 2;
     private static final long NOTABLE_PERCENT = 10;
 
+    /** What is left of 120 columns after the indent and the widest share. */
+    private static final int ADVICE_WIDTH = 111;
+
     private final ReportDocument report;
     private final List<Measured> scenarios;
 
@@ -49,7 +52,9 @@ public final class ExpensiveLines {
         /** I/O and native code take time with few instructions. */
         String mainCost() {
             long time = percent(scenario, line, MetricId.time());
-            boolean slow = time >= Math.max(NOTABLE_PERCENT, 2 * percent(scenario, line, Metric.INSTRUCTIONS));
+            long instructions = percent(scenario, line, Metric.INSTRUCTIONS);
+            // below 1 % of the instructions, only its time explains why the line is listed
+            boolean slow = time >= (instructions == 0 ? MIN_PERCENT : Math.max(NOTABLE_PERCENT, 2 * instructions));
             return (line.description().isEmpty() ? "its own instructions" : line.description())
                     + (slow ? " (" + time + " % of the estimated time)" : "");
         }
@@ -123,10 +128,11 @@ public final class ExpensiveLines {
                         .numbers(entry.share())
                         .add(Cell.code(entry.line.position()))
                         .text(entry.mainCost());
-                entry.advice.forEach(waste -> table.row()
-                        .add(Cell.EMPTY)
-                        .add(Cell.text(Text.of(sentences(waste)).in(Tone.WARNING))
-                                .spanning(2)));
+                entry.advice.stream()
+                        .flatMap(ExpensiveLines::rows)
+                        .forEach(advice -> table.row()
+                                .add(Cell.EMPTY)
+                                .add(Cell.text(Text.of(advice).in(Tone.WARNING)).spanning(2)));
             }
             String name = report.scenarios().size() == 1 ? "" : " in " + scenario.name();
             content.labelled(
@@ -174,6 +180,12 @@ public final class ExpensiveLines {
 
     private static String sentences(Waste waste) {
         return waste.problem() + ". " + waste.remedy();
+    }
+
+    private static Stream<String> rows(Waste waste) {
+        return PlainText.width(sentences(waste)) <= ADVICE_WIDTH
+                ? Stream.of(sentences(waste))
+                : Stream.of(waste.problem() + ".", waste.remedy());
     }
 
     private List<String> problems() {
