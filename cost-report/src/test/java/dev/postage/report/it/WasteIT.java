@@ -40,12 +40,18 @@ final class WasteIT {
         assertThat(result.sourceLines().orElseThrow().advice())
                 .map(waste -> waste.line().line() + " " + waste.rule())
                 .containsExactlyInAnyOrderElementsOf(marked(source));
+        assertThat(result.sourceLines().orElseThrow().advice())
+                .map(waste -> waste.remedy())
+                .containsOnlyOnce(
+                        "Return a value instead.",
+                        "Configure the factory once, and keep it.",
+                        "Test for this case before the call.");
         assertThat(out)
                 .containsOnlyOnce("What one message costs")
                 .contains(
                         "Builds an ObjectMapper for each message.",
                         "Throws and catches NumberFormatException, 4 times per message.",
-                        "Waits for a peer in the loop around Wasteful.java:62, 4 times per message.");
+                        "Waits for a peer in the loop around Wasteful.java:65, 4 times per message.");
         assertThat(out.lines()).hasSizeLessThanOrEqualTo(35);
         assertThat(out.substring(out.indexOf("Your most")).lines()).allMatch(line -> line.length() <= 120);
     }

@@ -27,6 +27,7 @@ record WasteMatchers(
     private static final int MAX_DISABLED_INSTRUCTIONS = 150;
 
     private static final Pattern THROWABLE = Pattern.compile(".*(Exception|Error|Throwable)");
+    private static final Pattern FACTORY_SETTING = Pattern.compile(".*Factory#set.+");
     private static final Pattern BATCH = Pattern.compile(".*#(.*[bB]atch.*|flush|next)");
     private static final Pattern LOGGING =
             Pattern.compile(".*Log(ger)?#(trace|debug|info|warn|fine|finer|finest|config|log)[fv]?");
@@ -61,9 +62,16 @@ record WasteMatchers(
         return new Occurrence(
                 call.place(),
                 (own ? "creates a new " : "throws and catches ") + type,
-                own ? "Return a value instead, or omit the stack trace." : "Test for this case before the call.",
+                own ? "Return a value instead." : howToAvoid(call),
                 constructor.inclusive().extra("exceptions"),
                 constructor.inclusive());
+    }
+
+    /** A factory offers no test for a setting other than trying it. */
+    private static String howToAvoid(OwnCall call) {
+        return call.calls(FACTORY_SETTING)
+                ? "Configure the factory once, and keep it."
+                : "Test for this case before the call.";
     }
 
     Stream<Occurrence> callsInLoops() {
