@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.report.launch.programs.Stamps;
+import dev.postage.report.sample.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +74,29 @@ final class DateIT {
 
         real.judged(folder, "--save-baseline", "main").ends(0);
         assertThat(Files.readString(baseline)).contains("condition program.date real");
+    }
+
+    @Test
+    void aDateThatOnlyALibraryReadsIsADetail() throws Exception {
+        Sources.compile(folder.resolve("classes"), "", Map.of("App", """
+                class App {
+                    public static void main(String[] arguments) {
+                        for (int i = Integer.parseInt(arguments[0]); i > 0; i--) {
+                            new java.util.logging.LogRecord(java.util.logging.Level.INFO, "done");
+                        }
+                    }
+                }
+                """));
+
+        String out = CommandLineRun.of(
+                        folder, "count --at 1,4,8 --json result.json -- -cp classes App {n}".split(" ", -1))
+                .ends(0)
+                .out();
+
+        assertThat(out).contains("App.java:4").doesNotContain("date");
+        assertThat(CommandLineRun.of(folder, "merge", "--verbose", "result.json")
+                        .out())
+                .contains("read a fixed date");
     }
 
     private Measurement count(String way, String... options) throws IOException {

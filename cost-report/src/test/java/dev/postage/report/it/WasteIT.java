@@ -51,7 +51,7 @@ final class WasteIT {
                 .contains(
                         "Builds an ObjectMapper for each message.",
                         "Throws and catches NumberFormatException, 4 times per message.",
-                        "Waits for a peer in the loop around Wasteful.java:65, 4 times per message.");
+                        "Waits for a peer in the loop around Wasteful.java:66, 4 times per message.");
         assertThat(out.lines()).hasSizeLessThanOrEqualTo(35);
         assertThat(out.substring(out.indexOf("Your most")).lines()).allMatch(line -> line.length() <= 120);
     }

@@ -22,19 +22,22 @@ import java.util.stream.Stream;
  */
 record BuildEnvironment(Map<String, String> variables) {
     private static final Pattern READ_BY_TOOLS = Pattern.compile(
-            "CI|TZ|LANG|LANGUAGE|JAVA_HOME|.*JAVA.*_OPT(ION)?S|MAVEN_(OPTS|ARGS|CONFIG|HOME)|GRADLE_OPTS|(LC|ORG_GRADLE_PROJECT|SPRING|QUARKUS|MICRONAUT)_.*");
+            "CI|TZ|LANG|LANGUAGE|JAVA_HOME|.*JAVA.*_OPT(ION)?S|MAVEN_(OPTS|ARGS|CONFIG|HOME)|GRADLE_OPTS"
+                    + "|(LC|ORG_GRADLE_PROJECT|SPRING|QUARKUS|MICRONAUT)_.*");
 
     /** Build servers set many variables with these prefixes, so one only counts if the project spells out its name. */
     private static final Pattern OF_SERVERS =
             Pattern.compile("(GITHUB|RUNNER|ACTIONS|CI|BUILD|GIT|BUILDKITE|CIRCLE|BITBUCKET|POSTAGE)_(.*)");
 
     /** What follows such a prefix in a variable that identifies a job or a commit. */
-    private static final Pattern IDENTIFIER = Pattern.compile(
-            "(.*_|BUILD|SOURCE)?(UUID|I?ID|NUM|NUMBER|ATTEMPT|SHA1?|COMMIT|REF|BRANCH|TAG|NAME|URL|TIMESTAMP|ACTOR)|COMMIT_.*|SOURCEVERSION|STEP_SUMMARY|OUTPUT");
+    private static final Pattern IDENTIFIER =
+            Pattern.compile("(.*_|BUILD|SOURCE)?(UUID|I?ID|NUM|NUMBER|ATTEMPT|SHA1?|COMMIT|REF|BRANCH|TAG|NAME|URL"
+                    + "|TIMESTAMP|ACTOR)|COMMIT_.*|SOURCEVERSION|STEP_SUMMARY|OUTPUT");
 
-    private static final Pattern PER_PROCESS = Pattern.compile(
-            "POSTAGE_CACHE|GITHUB_(ENV|PATH)|JOB_(ID|(BASE_)?NAME|(DISPLAY_)?URL)"
-                    + "|SSH_(AUTH_SOCK|AGENT_PID|CLIENT|CONNECTION|TTY)|INVOCATION_ID|JOURNAL_STREAM|(OLD)?PWD|HOSTNAME");
+    private static final Pattern PER_PROCESS =
+            Pattern.compile("POSTAGE_CACHE|GITHUB_(ENV|PATH)|JOB_(ID|(BASE_)?NAME|(DISPLAY_)?URL)"
+                    + "|SSH_(AUTH_SOCK|AGENT_PID|CLIENT|CONNECTION|TTY)|INVOCATION_ID|JOURNAL_STREAM"
+                    + "|(OLD)?PWD|HOSTNAME");
 
     /** Unlike {@code SORT_KEY} or {@code PASSWORD_ENCODER}, such a name leaves no doubt. */
     private static final Pattern CREDENTIAL = Pattern.compile(

@@ -27,11 +27,12 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
                             "If the expression is always the same, keep a Pattern.")
                     .onlyIn("Pattern#<init>"),
             of(
-                            "(Object|Json|Xml|YAML|Csv|CBOR)Mapper(#<init>|#copy|\\$Builder#build)|MapperBuilder#build|ExtensionsKt#jacksonObjectMapper|Jackson2ObjectMapperBuilder#build",
+                            "(Object|Json|Xml|YAML|Csv|CBOR)Mapper(#<init>|#copy|\\$Builder#build)"
+                                    + "|MapperBuilder#build|ExtensionsKt#jacksonObjectMapper|Jackson2ObjectMapperBuilder#build",
                             "builds an ObjectMapper",
                             SHARE)
-                    .finishedIn(
-                            "DeserializerCache#_createAndCacheValueDeserializer|Serializ\\w+#_createAndCacheUntypedSerializer"),
+                    .finishedIn("DeserializerCache#_createAndCacheValueDeserializer"
+                            + "|Serializ\\w+#_createAndCacheUntypedSerializer"),
             of("Gson#<init>|GsonBuilder#create", "builds a Gson", SHARE)
                     .finishedIn("ReflectiveTypeAdapterFactory#create"),
             of("(ModelMapper|XStream)#<init>|Moshi\\$Builder#build|JsonbBuilder#create", "builds a mapper", SHARE),
@@ -47,7 +48,8 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
             of("DecimalFormat#<init>|(Number|Decimal)Format#get\\w*Instance", "builds a NumberFormat", PER_THREAD),
             of("MessageFormat#<init>", "builds a MessageFormat", PER_THREAD),
             of(
-                    "(DocumentBuilder|SAXParser|Transformer|XPath|Schema|Datatype|XMLInput|XMLOutput)Factory#new\\w*(Instance|Factory)",
+                    "(DocumentBuilder|SAXParser|Transformer|XPath|Schema|Datatype|XMLInput"
+                            + "|XMLOutput)Factory#new\\w*(Instance|Factory)",
                     "builds an XML factory",
                     "Keep one, at least for each thread."),
             of("\\w+Factory#new(DocumentBuilder|SAXParser)|Yaml#<init>", "builds a parser", PER_THREAD),
@@ -58,7 +60,9 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
                     "builds a factory",
                     SHARE),
             of(
-                    "HttpClient#newHttpClient|(OkHttp|Http|Web|Rest)Client\\$?Builder#build|(Web|Rest)Client#create|HttpClients#create\\w+|ClientBuilder#newClient|(OkHttpClient|RestTemplate)#<init>",
+                    "HttpClient#newHttpClient|(OkHttp|Http|Web|Rest)Client\\$?Builder#build|(Web"
+                            + "|Rest)Client#create|HttpClients#create\\w+|ClientBuilder#newClient"
+                            + "|(OkHttpClient|RestTemplate)#<init>",
                     "builds an HTTP client",
                     SHARE),
             of(

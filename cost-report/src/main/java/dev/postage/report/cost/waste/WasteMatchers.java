@@ -3,6 +3,7 @@ package dev.postage.report.cost.waste;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
+import dev.postage.report.runs.TimeEstimate;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,9 @@ record WasteMatchers(
     /** An exception further down is the library's own business, which the caller can rarely avoid. */
     private static final int MAX_THROW_DEPTH = 8;
 
+    /** Dropping a {@code throw} changes a contract, which is only worth one part in this many of the time. */
+    private static final int MIN_OWN_EXCEPTION_SHARE = 20;
+
     /** Checking the level takes a few dozen instructions, and logging even to a queue takes hundreds. */
     private static final int MAX_DISABLED_INSTRUCTIONS = 150;
 
@@ -31,8 +35,9 @@ record WasteMatchers(
     private static final Pattern BATCH = Pattern.compile(".*#(.*[bB]atch.*|flush|next)");
     private static final Pattern LOGGING =
             Pattern.compile(".*Log(ger)?#(trace|debug|info|warn|fine|finer|finest|config|log)[fv]?");
-    private static final Pattern FORMATTING = Pattern.compile(
-            "concat|StringBu(ild|ff)er#.*|String#valueOf|.*#(format|formatted|join|toJson|\\w*(to|To|As)\\w*String)(\\$default)?");
+    private static final Pattern FORMATTING =
+            Pattern.compile("concat|StringBu(ild|ff)er#.*|String#valueOf|.*#(format|formatted|join|toJson|\\w*(to|To"
+                    + "|As)\\w*String)(\\$default)?");
     private static final Pattern RAW_IO =
             Pattern.compile("java\\.n?io\\..*#(read|write|print|append|flush|format|newLine)\\w*");
 
@@ -44,7 +49,7 @@ record WasteMatchers(
         return calls.stream()
                 .filter(call -> call.inclusive().extra("exceptions.frames") > 0)
                 .flatMap(call -> call.outermost(WasteMatchers::createsException).stream()
-                        .map(frame -> exception(call.outsideConstructors(), frame)));
+                        .flatMap(frame -> exception(call.outsideConstructors(), frame).stream()));
     }
 
     private static boolean createsException(OwnCall.Frame frame) {
@@ -54,17 +59,22 @@ record WasteMatchers(
                 && THROWABLE.matcher(frame.method().className()).matches();
     }
 
-    private static Occurrence exception(OwnCall call, OwnCall.Frame constructor) {
+    private Optional<Occurrence> exception(OwnCall call, OwnCall.Frame constructor) {
         boolean own = constructor.depth() == 1 && call.callee().endsWith("#<init>");
+        if (own
+                && MIN_OWN_EXCEPTION_SHARE * constructor.inclusive().extra(TimeEstimate.LABEL)
+                        < total.extra(TimeEstimate.LABEL)) {
+            return Optional.empty();
+        }
         String type = own
                 ? call.callee().replace("#<init>", "")
                 : SourceNames.withoutPackage(constructor.method().className());
-        return new Occurrence(
+        return Optional.of(new Occurrence(
                 call.place(),
                 (own ? "creates a new " : "throws and catches ") + type,
                 own ? "Return a value instead." : howToAvoid(call),
                 constructor.inclusive().extra("exceptions"),
-                constructor.inclusive());
+                constructor.inclusive()));
     }
 
     /** A factory offers no test for a setting other than trying it. */

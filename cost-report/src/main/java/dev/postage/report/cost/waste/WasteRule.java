@@ -18,11 +18,13 @@ import java.util.stream.Stream;
 public enum WasteRule {
     REBUILT_OBJECT(
             "rebuilt-object",
-            "Your code builds something reusable for each message: a pattern, mapper, format, parser, factory, client, connection or thread pool.",
+            "Your code builds something reusable for each message: a pattern, mapper, format, parser,"
+                    + " factory, client, connection or thread pool.",
             WasteMatchers::rebuiltObjects),
     ROUTINE_EXCEPTION(
             "routine-exception",
-            "Your code, or a method that it calls, throws an exception with a stack trace for each message that succeeds.",
+            "Your code, or a method that it calls, throws an exception with a stack trace for each"
+                    + " message that succeeds.",
             WasteMatchers::exceptions),
     CALL_IN_LOOP(
             "call-in-loop",

@@ -17,6 +17,8 @@ import dev.postage.report.verdict.BaselineUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Renders reports for a terminal. Every result ends with a line feed. The parameter {@code coloured} turns on ANSI colours
@@ -35,14 +37,16 @@ public final class TerminalReport {
 
     /** The report with as many of the most expensive source lines as fit on one screen, or with all if it is verbose. */
     public static String withLines(ReportDocument report, boolean coloured, boolean verbose) {
-        String text = render(
-                report, coloured, new Verbosity(verbose, false, verbose ? Integer.MAX_VALUE : Verbosity.USUAL_LINES));
-        for (int lines = Verbosity.USUAL_LINES - 1;
-                !verbose && lines >= FEWEST_SOURCE_LINES && text.lines().count() > SCREEN_LINES;
-                lines--) {
-            text = render(report, coloured, new Verbosity(false, false, lines));
+        if (verbose) {
+            return render(report, coloured, new Verbosity(true, false, Integer.MAX_VALUE));
         }
-        return text;
+        IntFunction<String> text = lines -> render(report, coloured, new Verbosity(false, false, lines));
+        return IntStream.iterate(Verbosity.USUAL_LINES, lines -> lines >= FEWEST_SOURCE_LINES, lines -> lines - 1)
+                .mapToObj(text)
+                .filter(each -> each.lines().count() <= SCREEN_LINES)
+                .findFirst()
+                // the table fills the screen by itself, so hiding advice would gain nothing
+                .orElseGet(() -> text.apply(Verbosity.USUAL_LINES - 1));
     }
 
     /** The start of {@link #withLines} that is known before the lines are: the main table, or else the empty string. */

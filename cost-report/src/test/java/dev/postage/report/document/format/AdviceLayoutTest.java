@@ -3,16 +3,24 @@ package dev.postage.report.document.format;
 import static dev.postage.report.sample.SampleLines.tariff;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Advice stays within the width of a terminal. */
+/** The expensive lines and their advice fit a terminal, and survive being saved. */
 final class AdviceLayoutTest {
     private static final String REMEDY = "Use one query or batch for all rows.";
 
@@ -29,8 +37,49 @@ final class AdviceLayoutTest {
         assertThat(text).containsSubsequence("12 times per message.\n", REMEDY);
     }
 
+    @Test
+    void aDozenScenariosFitOnOneScreenBelowTheTableThatWasPrintedFirst() throws Exception {
+        List<ScenarioResult> rows = new ArrayList<>();
+        List<ScenarioResult> withoutLines = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            Judged row = Judge.withoutBaseline().judge(tariff().cost("row" + i, program -> program), List.of());
+            rows.add(i == 11 ? advised(row, "runs SQL") : row);
+            withoutLines.add(row.withLines(LineCosts.NONE));
+        }
+
+        String table = TerminalReport.preview(ReportDocument.of(new Report(withoutLines, false)), false);
+        String text = TerminalReport.withLines(ReportDocument.of(new Report(rows, false)), false, false);
+
+        assertThat(table).contains("row11");
+        assertThat(text).startsWith(table).contains(REMEDY, "more lines; add --verbose");
+        assertThat(text.lines()).hasSizeBetween(34, 35);
+    }
+
+    @Test
+    void aFailureKeepsTheLinesThatWereAskedFor() throws Exception {
+        assertThat(TerminalReport.withLines(report(advised(tariff().alone("objects<=1"), "runs SQL")), false, false))
+                .containsSubsequence("objects<=1", REMEDY, "exit code 3");
+    }
+
+    @Test
+    void adviceIsSavedAsTheSchemaDescribes() throws Exception {
+        String json =
+                report(advised(tariff().alone("objects<=1000"), "runs SQL")).json();
+
+        assertThat(ReportDocument.read(json).json()).isEqualTo(json).contains("call-in-loop");
+        try (InputStream schema = getClass().getResourceAsStream("/dev/postage/report/postage-report-1.schema.json")) {
+            assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                            .getSchema(schema)
+                            .validate(new ObjectMapper().readTree(json)))
+                    .isEmpty();
+        }
+    }
+
     private static String render(String problem) throws Exception {
-        Judged judged = tariff().alone("objects<=1000");
+        return TerminalReport.withLines(report(advised(tariff().alone("objects<=1000"), problem)), false, false);
+    }
+
+    private static Judged advised(Judged judged, String problem) {
         LineCost line = report(judged)
                 .measured()
                 .get(0)
@@ -39,8 +88,7 @@ final class AdviceLayoutTest {
                 .costliest()
                 .get(0);
         Waste waste = new Waste("call-in-loop", line.with(problem, line.counts(), Optional.empty()), REMEDY);
-        return TerminalReport.withLines(
-                report(judged.withLines(judged.cost().lines().withWaste(List.of(waste)))), false, false);
+        return judged.withLines(judged.cost().lines().withWaste(List.of(waste)));
     }
 
     private static ReportDocument report(Judged judged) {
