@@ -154,15 +154,19 @@ final class PeersIT {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
         project.compile("""
                 java.net.Socket peer;
-                int delayMs = System.getProperty("release").endsWith("2") ? 100 : 0;
+                java.net.URL release = Bench.class.getResource("/META-INF/maven/org.yaml/snakeyaml/pom.properties");
+                int delayMs;
+                @Setup public void chooseDelay() throws Exception {
+                    delayMs = new String(release.openStream().readAllBytes()).contains("version=2.2") ? 100 : 0;
+                }
                 @Setup public void open() throws Exception { peer = new java.net.Socket("127.0.0.1", %d); }
                 @Benchmark public int asks() throws Exception {
                     peer.getOutputStream().write(delayMs);
                     return peer.getInputStream().read();
                 }
                 """.formatted(peer.getLocalPort()), "");
-        String command = "upgrade org.yaml:snakeyaml 2.1 2.2 --at 1,10,20 -- -Drelease={version} -cp classes"
-                + File.pathSeparator + project.jars() + " org.openjdk.jmh.Main";
+        String command = "upgrade org.yaml:snakeyaml 2.1 2.2 --at 1,10,20 -- -cp classes" + File.pathSeparator
+                + project.jars() + " org.openjdk.jmh.Main";
         Map<String, String> variables = RememberingMaven.install(Files.createTempDirectory(folder, "home"));
 
         CommandLineRun run = CommandLineRun.of(folder, variables, console -> console.execute(command.split(" ")));
