@@ -143,7 +143,7 @@ final class ProjectUpgradeIT {
                 "-o",
                 "../comparison.html");
         assertThat(run.ends(3).out())
-                .contains("\n  Text.length(Text.java:4) calls Yaml.dump: +")
+                .contains("\n  Text.length(Text.java:4) spends more in Yaml.dump: +")
                 .contains("\n  snakeyaml 2.2 -> 2.3\n")
                 .contains("objects<=+0%")
                 .contains("app, postage.yaml:8")
@@ -169,7 +169,7 @@ final class ProjectUpgradeIT {
         assertThat(CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--verbose")
                         .ends(3)
                         .out())
-                .contains("\n  Text.length(Text.java:4) calls Yaml.dump: +")
+                .contains("\n  Text.length(Text.java:4) spends more in Yaml.dump: +")
                 .contains("\n  snakeyaml 2.2 -> 2.3\n")
                 .contains("app, postage.yaml:8")
                 .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
