@@ -179,7 +179,7 @@ final class PostagePluginIT {
                 folder.resolve("till/build.gradle"),
                 """
                 layout.buildDirectory = file('build, too')
-                sourceSets { extra }
+                sourceSets.create('extra')
                 dependencies { testImplementation sourceSets.extra.output }
                 apply plugin: 'jacoco'
                 dependencies { jacocoAgent %s }
