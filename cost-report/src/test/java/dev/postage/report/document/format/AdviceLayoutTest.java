@@ -10,6 +10,7 @@ import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.SourceVersion;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -73,6 +74,22 @@ final class AdviceLayoutTest {
                             .validate(new ObjectMapper().readTree(json)))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void thePageAdvisesAtALoopAndAtTheLineThatItRepeats() throws Exception {
+        Judged judged =
+                tariff().line(42, "java.sql.Statement#execute", 5_000, 9).alone("objects<=1000");
+        LineCosts lines = judged.cost().lines().withSources((type, file) -> SourceVersion.unknown("It is gone."));
+        LineCost query = lines.lines().get(1).place();
+        Waste waste = new Waste(
+                "call-in-loop",
+                lines.lines().get(0).place().with("runs SQL", query.counts(), Optional.of(query)),
+                REMEDY);
+
+        assertThat(HtmlReport.render(report(judged.withLines(lines.withWaste(List.of(waste)))), List.of())
+                        .replace("<wbr>", ""))
+                .containsSubsequence("repeats Tariff.java:42", REMEDY, REMEDY);
     }
 
     private static String render(String problem) throws Exception {

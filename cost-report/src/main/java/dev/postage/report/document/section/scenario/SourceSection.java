@@ -3,6 +3,7 @@ package dev.postage.report.document.section.scenario;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.MethodLines;
 import dev.postage.report.document.ReportDocument;
@@ -121,12 +122,13 @@ public final class SourceSection {
         for (MethodLines.Line line : method.lines()) {
             // Kotlin numbers some inlined code beyond the end of the file
             String own = text.isPresent() && !code.containsKey(line.line()) ? "inlined code" : "its own instructions";
+            Predicate<LineCost> here = other -> method.has(other) && other.line() == line.line();
             rows.put(
                     line.line(),
                     new Listings.Row(
                             line.line(),
                             Optional.ofNullable(code.get(line.line())),
-                            line.description().isEmpty() ? own : line.description(),
+                            loopAt(scenario, here).orElse(line.description().isEmpty() ? own : line.description()),
                             total <= 0
                                     ? 0
                                     : Math.max(
@@ -139,7 +141,7 @@ public final class SourceSection {
                             Stream.of(Metric.values())
                                     .map(metric -> cell(metric, line, scenario.messages()))
                                     .toList(),
-                            notes(scenario, other -> method.has(other) && other.line() == line.line())));
+                            notes(scenario, here)));
         }
         return new Listings.Listing(
                 id,
@@ -148,6 +150,16 @@ public final class SourceSection {
                 text.isPresent() || files.isEmpty() ? "" : "The source is not shown: " + missing,
                 Stream.of(Metric.values()).map(MetricWords::scaledName).toList(),
                 List.copyOf(rows.values()));
+    }
+
+    /** A loop costs little itself, so it is described by the line that pays for it. */
+    private static Optional<String> loopAt(Measured scenario, Predicate<LineCost> here) {
+        return lines(scenario).advice().stream()
+                .map(Waste::line)
+                .filter(here)
+                .flatMap(loop -> loop.mostlyAt().stream())
+                .findFirst()
+                .map(payer -> "repeats " + payer.file() + ":" + payer.line());
     }
 
     private static Cell cell(Metric metric, MethodLines.Line line, long messages) {
@@ -172,7 +184,7 @@ public final class SourceSection {
                     Text.of("This line adds to the growth that broke a limit.").in(Tone.BAD));
         }
         lines(scenario).advice().stream()
-                .filter(waste -> here.test(waste.line()))
+                .filter(waste -> here.test(waste.line()) || here.test(waste.payer()))
                 .forEach(waste -> notes.add(
                         Text.of(waste.problem() + ". " + waste.remedy()).in(Tone.WARNING)));
         return notes;
