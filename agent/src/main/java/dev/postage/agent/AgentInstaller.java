@@ -8,6 +8,7 @@ import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
+import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageTasks;
@@ -73,6 +74,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import jdk.internal.misc.VM;
 
 /**
@@ -107,6 +109,9 @@ final class AgentInstaller {
         VmLayout.measure(instrumentation);
         if (options.layout(unit) == CounterLayout.BUFFERS) {
             PostageHotSlots.enable();
+            if (options.methods().isPresent()) {
+                PostageMethodCosts.enable();
+            }
         }
         AllocatedBytes allocated = new AllocatedBytes();
         OversizedMethods oversized = new OversizedMethods();
@@ -166,7 +171,7 @@ final class AgentInstaller {
                 options.metrics(),
                 libraries,
                 oversized,
-                new LineClasses(options.lines()),
+                new LineClasses(options.lines(), options.methods().orElse(Set.of())),
                 options.apart() ? Optional.of(origins) : Optional.empty(),
                 startup,
                 startupWriter);

@@ -83,6 +83,9 @@ public final class PostageCounters {
                         buffer, PostageBuffers.base + (long) Long.BYTES * (place >> PostageBuffers.BLOCK_BITS), 1);
                 long offset = PostageBuffers.base + (long) Long.BYTES * place;
                 UNSAFE.putLong(buffer, offset, UNSAFE.getLong(buffer, offset) + (amount & UNSIGNED));
+                if (PostageMethodCosts.on) {
+                    PostageMethodCosts.counted(state.methodMeter, amount & UNSIGNED, classNumber, slot);
+                }
                 return;
             }
         }
@@ -108,6 +111,9 @@ public final class PostageCounters {
     private static void addToPage(long amount, int classNumber, int slot) {
         PostageHotSlots.used(classNumber, slot);
         pageFor(classNumber, slot)[slot] += amount;
+        if (PostageMethodCosts.on) {
+            PostageMethodCosts.counted(PostageThreads.current().methodMeter, amount, classNumber, slot);
+        }
     }
 
     /** Does all that a buffered method needs when an exception leaves it, and returns that. C2 compiles even unused handlers. */
@@ -116,6 +122,7 @@ public final class PostageCounters {
         PostageInvocations.unwinds(thrown);
         try {
             add(instructions, classNumber, slot);
+            PostageMethodCosts.unwinds();
         } catch (OutOfMemoryError noRoomForPage) {
             // the method must still report the end of its test, task or thread
             return noRoomForPage;

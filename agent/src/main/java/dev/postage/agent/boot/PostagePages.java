@@ -98,6 +98,7 @@ public final class PostagePages {
             }
             state.counterPages = fitted(sheet == null ? state.ownCounterPages : sheet.pages);
             state.sheet = sheet;
+            state.methodMeter = sheet == null ? null : sheet.meter;
             state.buffer = sheet == null ? state.ownBuffer : sheet.buffer;
             state.bufferedThread = state.buffer == null ? null : state.thread;
         } finally {

@@ -18,6 +18,12 @@ public final class PostageSheet {
     /** Where one-time work goes, such as loading a class; this sheet itself if that work is not kept apart. */
     public final PostageSheet oneTime;
 
+    /** Totals the project's methods; null if they are not measured. It may be that of an enclosing invocation. */
+    public PostageMethodMeter meter;
+
+    /** The meter that this sheet brings along; null until it is needed. */
+    public PostageMethodMeter ownMeter;
+
     public PostageSheet(boolean keepsOneTimeApart) {
         oneTime = keepsOneTimeApart ? new PostageSheet(false) : this;
     }

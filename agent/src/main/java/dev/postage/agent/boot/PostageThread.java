@@ -28,6 +28,9 @@ public final class PostageThread extends PostageLock {
     /** The sheet whose pages those are; null if they are the thread's own. */
     public PostageSheet sheet;
 
+    /** The meter of that sheet, or null. */
+    public PostageMethodMeter methodMeter;
+
     /** The thread's own pages while it counts on a sheet. */
     long[][] ownCounterPages;
 

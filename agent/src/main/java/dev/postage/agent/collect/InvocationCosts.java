@@ -279,7 +279,7 @@ public final class InvocationCosts {
         long nowMs = System.currentTimeMillis();
         List<ServiceCounts.Row> rows = new ArrayList<>();
         List<PointCounts> counts = new ArrayList<>();
-        CodeCountsBuilder code = new CodeCountsBuilder(registry, origins);
+        CodeCountsBuilder code = new CodeCountsBuilder(registry, origins, sums.methods);
         for (InvocationStatistics point : points.all()) {
             point.addTo(counts, rows, code);
         }

@@ -1,7 +1,6 @@
 package dev.postage.agent.collect;
 
 import dev.postage.agent.boot.PostageExecution;
-import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
@@ -137,7 +136,7 @@ final class TestSlices {
 
     private InvocationCost soFar(PostageThread state, PostageExecution execution) {
         if (execution.sheet != null) {
-            return sums.of(PostagePages.of(state, execution.sheet), PostagePages.of(state, execution.sheet.oneTime));
+            return sums.soFar(state, execution.sheet);
         }
         return execution instanceof PostageSlice slice
                 ? sums.ofRunning(slice.tree, CounterTotals.ALL_CLASSES)

@@ -59,6 +59,7 @@ public record CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Poin
      *     digests of several JVMs add up modulo 256. It has only 8 bits, so that it cannot confirm a guess of a secret
      * @param problem why its counts cannot be trusted, as a clause; empty if they can
      * @param handedOver empty unless it is a test whose work was followed to other threads
+     * @param inclusive empty without the agent's option {@code methods}
      */
     public record Point(
             PointCounts.Cost firstOneTime,
@@ -66,7 +67,8 @@ public record CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Poin
             List<Use> uses,
             int arguments,
             String problem,
-            Optional<HandedOver> handedOver) {
+            Optional<HandedOver> handedOver,
+            List<InclusiveCost> inclusive) {
         public Point {
             arguments &= 0xFF;
             uses = List.copyOf(uses);
@@ -79,12 +81,17 @@ public record CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Poin
                 List<Use> uses,
                 int arguments,
                 String problem) {
-            this(firstOneTime, laterOneTime, uses, arguments, problem, Optional.empty());
+            this(firstOneTime, laterOneTime, uses, arguments, problem, Optional.empty(), List.of());
         }
 
         /** The same details with this work of other threads. */
         public Point with(Optional<HandedOver> work) {
-            return new Point(firstOneTime, laterOneTime, uses, arguments, problem, work);
+            return new Point(firstOneTime, laterOneTime, uses, arguments, problem, work, inclusive);
+        }
+
+        /** The same details with these costs of methods. */
+        public Point with(List<InclusiveCost> costs) {
+            return new Point(firstOneTime, laterOneTime, uses, arguments, problem, handedOver, costs);
         }
     }
 

@@ -86,6 +86,10 @@ public final class CountsWriter {
                 OneTimeBlock.write(counts.code().get(), payload);
                 file.block(CountsFormat.ONE_TIME);
             }
+            if (InclusiveBlock.isNeeded(counts.code().get())) {
+                InclusiveBlock.write(counts.code().get(), payload);
+                file.block(CountsFormat.INCLUSIVE);
+            }
         }
     }
 

@@ -39,6 +39,7 @@ final class OneTimeBlock {
         if (work.isPresent()) {
             work = Optional.of(work.get().with(read(payload, work.get().details(), metrics)));
         }
-        return new CodeCounts.Point(first, later, point.uses(), point.arguments(), point.problem(), work);
+        return new CodeCounts.Point(
+                first, later, point.uses(), point.arguments(), point.problem(), work, point.inclusive());
     }
 }

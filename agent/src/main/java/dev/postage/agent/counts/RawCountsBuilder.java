@@ -61,6 +61,8 @@ final class RawCountsBuilder {
                         payload,
                         present(code, "code", start),
                         metrics.orElse(List.of()).size()));
+            case CountsFormat.INCLUSIVE ->
+                code = Optional.of(InclusiveBlock.read(payload, present(code, "code", start)));
             case CountsFormat.ONE_TIME ->
                 code = Optional.of(OneTimeBlock.read(
                         payload,

@@ -8,6 +8,7 @@ import dev.postage.agent.instrument.clock.ClockCalls;
 import dev.postage.agent.instrument.clock.ClockMethodVisitor;
 import dev.postage.agent.instrument.clock.ContactCalls;
 import dev.postage.agent.instrument.clock.StartupRaceCalls;
+import dev.postage.agent.instrument.lines.Detail;
 import dev.postage.agent.instrument.lines.LineDigests;
 import dev.postage.agent.instrument.lines.LineScanner;
 import dev.postage.agent.instrument.lines.LineSplitter;
@@ -21,6 +22,7 @@ import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
 import dev.postage.agent.instrument.plan.JdkHooks;
+import dev.postage.agent.instrument.plan.MeteredClass;
 import dev.postage.agent.instrument.plan.MethodPlan;
 import dev.postage.agent.instrument.rewrite.BenchmarkStubVisitor;
 import dev.postage.agent.instrument.rewrite.CountingMethodVisitor;
@@ -111,16 +113,22 @@ public final class ClassInstrumenter {
 
     /** Instruments a class that also counts extra metrics. */
     public InstrumentedClass instrument(byte[] classFile, ClassMetrics metrics) {
-        return instrument(classFile, metrics, false);
+        return instrument(classFile, metrics, Detail.NONE);
     }
 
-    /** Instruments a class, and splits its methods by source line if asked to. That takes counting by call path. */
-    public InstrumentedClass instrument(byte[] classFile, ClassMetrics metrics, boolean byLine) {
+    /** Instruments a class in more detail. Lines take counting by call path, and the others take buffers. */
+    public InstrumentedClass instrument(byte[] classFile, ClassMetrics metrics, Detail detail) {
         ClassFileHeader.require(classFile);
         try {
             OffsetReader reader = new OffsetReader(classFile);
             ClockCalls clock = timed ? ClockCalls.of(reader.getClassName()) : ClockCalls.REAL;
-            return instrument(reader, clock, metrics, byLine ? Optional.of(LineScanner.of(reader)) : Optional.empty());
+            Optional<LineScanner> lines = detail == Detail.LINES || detail == Detail.CALLS
+                    ? Optional.of(LineScanner.of(reader))
+                    : Optional.empty();
+            Optional<MeteredClass> meters = detail == Detail.METHODS || detail == Detail.CALLS
+                    ? Optional.of(new MeteredClass(classFile))
+                    : Optional.empty();
+            return instrument(reader, clock, metrics, lines, meters);
         } catch (ClassTooLargeException e) {
             throw new InstrumentationException(
                     "instrumenting it would exceed the limit of 65535 constants per class", e);
@@ -132,11 +140,15 @@ public final class ClassInstrumenter {
     }
 
     private InstrumentedClass instrument(
-            OffsetReader reader, ClockCalls clock, ClassMetrics metrics, Optional<LineScanner> lines) {
-        SizeFallback fallback = new SizeFallback(lines.isPresent());
+            OffsetReader reader,
+            ClockCalls clock,
+            ClassMetrics metrics,
+            Optional<LineScanner> lines,
+            Optional<MeteredClass> meters) {
+        SizeFallback fallback = new SizeFallback(lines.isPresent() || meters.isPresent());
         Optional<InstrumentedClass> instrumented = Optional.empty();
         while (instrumented.isEmpty()) {
-            instrumented = attempt(reader, clock, metrics, lines, fallback);
+            instrumented = attempt(reader, clock, metrics, lines, meters, fallback);
         }
         return instrumented.get();
     }
@@ -147,6 +159,7 @@ public final class ClassInstrumenter {
             ClockCalls clock,
             ClassMetrics metrics,
             Optional<LineScanner> lines,
+            Optional<MeteredClass> meters,
             SizeFallback fallback) {
         ClassScanner scan = new ClassScanner(deliveries, unit, layout, clock, reader, emitters(reader));
         // reading frames is slow, and only version 50 leaves it open whether there are any
@@ -154,7 +167,9 @@ public final class ClassInstrumenter {
         reader.accept(scan, ClassReader.SKIP_DEBUG | (look ? 0 : ClassReader.SKIP_FRAMES));
         ClassWriter writer = new ClassWriter(reader, 0);
         int numberOffset = scan.facts().isEmpty() ? -1 : numberOffset(reader, writer);
-        reader.accept(new Rewriting(tracked(writer), scan, metrics, lines, fallback, timed), ClassReader.EXPAND_FRAMES);
+        reader.accept(
+                new Rewriting(tracked(writer), scan, metrics, lines, meters, fallback, timed),
+                ClassReader.EXPAND_FRAMES);
         ClassSites sites =
                 scan.context().sites().build(scan.context().className().replace('/', '.'));
         InstrumentedClass.Extent extent =
@@ -257,6 +272,7 @@ public final class ClassInstrumenter {
         private final ClassScanner scan;
         private final ClassMetrics metrics;
         private final Optional<LineScanner> lines;
+        private final Optional<MeteredClass> meters;
         private final SizeFallback fallback;
         private final boolean timed;
         private int bodies;
@@ -266,12 +282,14 @@ public final class ClassInstrumenter {
                 ClassScanner scan,
                 ClassMetrics metrics,
                 Optional<LineScanner> lines,
+                Optional<MeteredClass> meters,
                 SizeFallback fallback,
                 boolean timed) {
             super(Opcodes.ASM9, next);
             this.scan = scan;
             this.metrics = metrics;
             this.lines = lines;
+            this.meters = meters;
             this.fallback = fallback;
             this.timed = timed;
         }
@@ -309,6 +327,9 @@ public final class ClassInstrumenter {
             Intrinsics.Body body = scan.context().body(name, facts);
             if (body == Intrinsics.Body.COUNTED) {
                 MethodPlan plan = new MethodPlan(scan.context(), facts, access, name, descriptor, false);
+                if (meters.isPresent() && fallback.splits(name, descriptor)) {
+                    plan.callbacks().meterIn(meters.get());
+                }
                 MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
                 return MainLocalsVisitor.around(
                         byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan), written, plan);
@@ -326,7 +347,7 @@ public final class ClassInstrumenter {
         }
 
         private MethodVisitor byLine(CountingMethodVisitor counting, MethodPlan plan) {
-            Optional<LineDigests> found = fallback.splits(plan.name(), plan.descriptor())
+            Optional<LineDigests> found = lines.isPresent() && fallback.splits(plan.name(), plan.descriptor())
                     ? lines.orElseThrow().linesOf(plan.name(), plan.descriptor())
                     : Optional.empty();
             return found.isPresent() ? new LineSplitter(counting, found.get(), plan.facts()) : counting;

@@ -25,7 +25,7 @@ final class SizeFallback {
     private final List<String> unsplit = new ArrayList<>();
     private boolean splits;
 
-    /** @param splits whether the class is to be counted by source line */
+    /** @param splits whether the class is to be counted by source line or with its callees */
     SizeFallback(boolean splits) {
         this.splits = splits;
     }
@@ -37,7 +37,7 @@ final class SizeFallback {
                 || method.handlers + CatchAllHandler.HANDLERS > LIMIT;
     }
 
-    /** Whether the method is counted by source line. */
+    /** Whether the method is counted in that detail. */
     boolean splits(String name, String descriptor) {
         return splits && !unsplit.contains(name + descriptor);
     }

@@ -8,6 +8,7 @@ import dev.postage.agent.library.handler.OwnCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -49,6 +50,7 @@ import java.util.regex.Pattern;
  * @param own the code in which handlers of unknown frameworks get rows; empty if there is none
  * @param snapshotSeconds how often a running service writes its counts; or one of the constants of {@code LiveSnapshots}
  * @param longTimeouts whether the timeouts of test frameworks are extended
+ * @param methods the names of the changed source files, if the project's methods are totalled with their callees
  */
 public record AgentOptions(
         Path out,
@@ -83,7 +85,8 @@ public record AgentOptions(
         int rowsVersion,
         Optional<OwnCode> own,
         long snapshotSeconds,
-        boolean longTimeouts) {
+        boolean longTimeouts,
+        Optional<Set<String>> methods) {
 
     /**
      * Reads the text after {@code -javaagent:jar=}.

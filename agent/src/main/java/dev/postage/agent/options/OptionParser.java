@@ -14,12 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, warmup, woven, jdk, startup, clock, date, timeouts, contacts and hold";
+            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, warmup, woven, jdk, startup, clock, date, timeouts, contacts and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -47,6 +48,7 @@ final class OptionParser {
     private final List<String> own = new ArrayList<>();
     private long warmUp;
     private boolean held;
+    private Optional<Set<String>> methods = Optional.empty();
     private boolean longTimeouts;
     private String requests = "";
     private int rowsVersion = Hooks.ROWS_VERSION;
@@ -109,6 +111,7 @@ final class OptionParser {
             case "pin" -> pinned = OptionValues.choice(key, value, "on", "off");
             case "tree" -> tree(value);
             case "lines" -> lines.add(value);
+            case "methods" -> methods = Optional.of(OptionValues.linesOf(key, value));
             case "warmup" -> warmUp = OptionValues.number(key, value);
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
@@ -186,7 +189,8 @@ final class OptionParser {
                 handlers,
                 // another thread would take hash codes out of the fixed sequence
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
-                longTimeouts);
+                longTimeouts,
+                methods);
     }
 
     /** Whoever names tests or a delivery point for a JVM of their own has said what to count. */

@@ -3,9 +3,15 @@ package dev.postage.agent.options;
 import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoint;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Converts the values of the agent's options. An invalid one causes an {@link IllegalArgumentException} that says what is allowed. */
@@ -107,5 +113,16 @@ final class OptionValues {
             }
         }
         return Pattern.compile(regex.toString(), Pattern.DOTALL);
+    }
+
+    /** The lines of a file in UTF-8. */
+    static Set<String> linesOf(String key, String value) {
+        try (InputStream in = new FileInputStream(value)) {
+            return Set.copyOf(List.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("\r", "")
+                    .split("\n", 0)));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("option " + key + " must name a readable file: " + e.getMessage(), e);
+        }
     }
 }

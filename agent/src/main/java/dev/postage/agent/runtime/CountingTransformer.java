@@ -1,5 +1,6 @@
 package dev.postage.agent.runtime;
 
+import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
@@ -9,6 +10,7 @@ import dev.postage.agent.cache.StartupClasses;
 import dev.postage.agent.cache.StartupJarWriter;
 import dev.postage.agent.collect.classes.ClassOrigins;
 import dev.postage.agent.collect.classes.CoverageLog;
+import dev.postage.agent.collect.totals.MethodMeters;
 import dev.postage.agent.determinism.ConstantPatcher;
 import dev.postage.agent.instrument.ClassFilter;
 import dev.postage.agent.instrument.ClassInstrumenter;
@@ -16,6 +18,7 @@ import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.instrument.classfile.ClassFileHeader;
 import dev.postage.agent.instrument.classfile.InstrumentationException;
+import dev.postage.agent.instrument.lines.Detail;
 import dev.postage.agent.instrument.lines.LineClasses;
 import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.metric.ExtraMetric;
@@ -99,8 +102,14 @@ public final class CountingTransformer implements ClassFileTransformer {
         this.startup = startup;
         this.startupWriter = startupWriter;
         for (InstrumentedClass type : startup.all()) {
-            PostagePages.reserve(
-                    registry.add(type.sites(), Optional.empty()), type.extent().slots());
+            reserve(registry.add(type.sites(), Optional.empty()), type);
+        }
+    }
+
+    private static void reserve(int number, InstrumentedClass type) {
+        PostagePages.reserve(number, type.extent().slots());
+        if (PostageMethodCosts.on) {
+            MethodMeters.describe(number, type.sites().sites());
         }
     }
 
@@ -225,7 +234,7 @@ public final class CountingTransformer implements ClassFileTransformer {
             } else if (loader.isPresent() && origins.isPresent() && HandlerNames.isLambda(className)) {
                 origins.get().addLambda(number, classFile);
             }
-            PostagePages.reserve(number, instrumented.extent().slots());
+            reserve(number, instrumented);
             coverage.counted(name, instrumented.extent().methods(), source == Source.HIDDEN, instrumented.tooLarge());
             byte[] counting = instrumented.withClassNumber(number);
             return instrumented.tooLarge().isEmpty()
@@ -265,12 +274,13 @@ public final class CountingTransformer implements ClassFileTransformer {
         String points = instrumenter.inspect(className, original);
         byte[] classFile = origins.isEmpty() ? original : origins.get().withTestsMarked(original, domain);
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
-        boolean byLine = lines.contains(className);
-        byte[] key = extra.cacheKey(classFile, byLine ? points.concat(" by line") : points);
+        boolean metered = PostageMethodCosts.on && ClassOrigins.isMainCode(className, domain);
+        Detail detail = lines.detailOf(className, classFile, metered);
+        byte[] key = extra.cacheKey(classFile, detail == Detail.NONE ? points : points + " " + detail.name());
         InstrumentedClass instrumented = cache.find(key).orElse(null);
         if (instrumented == null) {
             long before = PostageThreads.allocatedBytes();
-            instrumented = instrumenter.instrument(patcher.patch(className, classFile), extra, byLine);
+            instrumented = instrumenter.instrument(patcher.patch(className, classFile), extra, detail);
             cache.put(key, instrumented, PostageThreads.allocatedBytes() - before);
         }
         extra.instrumented(instrumented.sites());

@@ -91,6 +91,8 @@ public final class BootClasses {
         lazy("PostageCallMatcher"),
         lazy("PostageMethodCalls"),
         lazy("PostageLayout"),
+        early("PostageMethodMeter"),
+        early("PostageMethodCosts"),
         early("PostageCounters"),
         early("PostageAllocations"),
         early("PostageNatives"),

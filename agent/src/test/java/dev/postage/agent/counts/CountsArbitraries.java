@@ -109,13 +109,22 @@ final class CountsArbitraries {
         Arbitrary<CodeCounts.Use> use = Combinators.combine(
                         Arbitraries.integers().between(0, units - 1), amount(), amount(), amount())
                 .as(CodeCounts.Use::new);
-        Arbitrary<CodeCounts.Point> point = Combinators.combine(
+        Arbitrary<CodeCounts.Point> plain = Combinators.combine(
                         cost(metrics),
                         cost(metrics),
                         use.list().ofMaxSize(3),
                         Arbitraries.integers().greaterOrEqual(0),
                         text())
                 .as(CodeCounts.Point::new);
+        Arbitrary<InclusiveCost> inclusive = Combinators.combine(
+                        methodName(),
+                        amount(),
+                        amount(),
+                        amount(),
+                        Arbitraries.maps(text(), amount()).ofMaxSize(2))
+                .as(InclusiveCost::new);
+        Arbitrary<CodeCounts.Point> point =
+                Combinators.combine(plain, inclusive.list().ofMaxSize(2)).as(CodeCounts.Point::with);
         Arbitrary<PointCounts.Cost> cost = cost(metrics);
         Arbitrary<CodeCounts.HandedOver> work = Combinators.combine(
                         cost, cost, cost, cost, point, Arbitraries.of(false, true))

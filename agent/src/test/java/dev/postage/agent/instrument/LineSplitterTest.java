@@ -3,6 +3,7 @@ package dev.postage.agent.instrument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.agent.instrument.lines.Detail;
 import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
@@ -29,7 +30,8 @@ final class LineSplitterTest {
 
     @Test
     void aMethodWithoutRoomLosesOnlyItsLines() {
-        InstrumentedClass split = instrumenter.instrument(calling("Large.java", 3_000, 2), ClassMetrics.NONE, true);
+        InstrumentedClass split =
+                instrumenter.instrument(calling("Large.java", 3_000, 2), ClassMetrics.NONE, Detail.LINES);
 
         assertThat(split.tooLarge()).isEmpty();
         assertThat(sites(split))
@@ -38,7 +40,7 @@ final class LineSplitterTest {
 
     @Test
     void aGeneratedClassIsNotSplit() {
-        assertThat(sites(instrumenter.instrument(calling("<generated>", 2), ClassMetrics.NONE, true)))
+        assertThat(sites(instrumenter.instrument(calling("<generated>", 2), ClassMetrics.NONE, Detail.LINES)))
                 .isEmpty();
     }
 
@@ -58,7 +60,7 @@ final class LineSplitterTest {
     @Test
     void tellsCallsOfSuperAndThisFromAllocations() throws IOException {
         try (InputStream file = Basket.class.getResourceAsStream("LineSplitterTest$Basket.class")) {
-            assertThat(sites(instrumenter.instrument(file.readAllBytes(), ClassMetrics.NONE, true)))
+            assertThat(sites(instrumenter.instrument(file.readAllBytes(), ClassMetrics.NONE, Detail.LINES)))
                     .map(site -> site.substring(site.indexOf(' ') + 1))
                     .filteredOn(callee -> !callee.isEmpty())
                     .containsExactly("this", "java.util.ArrayList#<init>", "super");

@@ -9,11 +9,13 @@ import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.Invocation;
+import dev.postage.report.cli.session.PageSources;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.MessageCount;
+import dev.postage.report.runs.Glob;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +30,10 @@ final class ComparisonOptions {
     @Option(names = "--tests", description = "Compare only the project's ordinary tests, as 'postage read' does.")
     private boolean tests;
 
-    @Option(names = "--strict", description = "Fail ordinary tests on small growth too, such as one more object.")
+    @Option(
+            names = "--strict",
+            description = "Fail ordinary tests on small growth too, such as one more object, and a changed method"
+                    + " that costs twice as much.")
     private boolean strict;
 
     @Option(
@@ -63,6 +68,15 @@ final class ComparisonOptions {
             description = "Write the result as an HTML page.")
     private Optional<Path> page = Optional.empty();
 
+    @Option(names = "--no-source", description = PageSources.HELP)
+    private boolean noSource;
+
+    @Option(
+            names = "--no-advice",
+            paramLabel = "PLACE",
+            description = "Give no advice on a changed line (Orders.java:32) or method (Orders#find); can be repeated.")
+    private List<String> noAdvice = new ArrayList<>();
+
     @Mixin
     private VerboseOption verbose = new VerboseOption();
 
@@ -74,6 +88,7 @@ final class ComparisonOptions {
 
     DocumentWriter writer(Console console) {
         return verbose.writer(console)
+                .withoutSource(noSource)
                 .to(Format.JSON, json)
                 .to(Format.MARKDOWN, markdown)
                 .to(Format.PAGE, page);
@@ -98,7 +113,13 @@ final class ComparisonOptions {
         limits(List.of());
         CommitOptions.Subject subject = tests ? CommitOptions.Subject.TESTS : usual;
         return new CommitOptions(
-                limits, strict, requireChecked, subject, arguments.program().orElse(List.of()), included);
+                limits,
+                strict,
+                requireChecked,
+                subject,
+                arguments.program().orElse(List.of()),
+                included,
+                noAdvice.stream().map(Glob::new).toList());
     }
 
     List<ScopedLimit> limits(List<String> scenarios) {

@@ -80,6 +80,6 @@ public record BranchComparison(
         Upgrade upgrade = report.upgrade().orElseThrow();
         List<String> all = new ArrayList<>(notes);
         all.addAll(upgrade.notes());
-        return report.of(new Upgrade(upgrade.jars(), all));
+        return report.of(new Upgrade(upgrade.jars(), all, upgrade.changedMethods()));
     }
 }

@@ -9,6 +9,7 @@ import dev.postage.report.compare.costtests.ProjectCostTests;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.libraries.JarChanges;
+import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.scenarios.ModuleBenchmarks;
 import dev.postage.report.compare.scenarios.ProjectBenchmarks;
 import dev.postage.report.compare.scenarios.ProjectScenarios;
@@ -29,6 +30,7 @@ import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,6 +53,7 @@ public final class CommitComparison {
     private final List<String> notes = new ArrayList<>();
     private final Set<String> uncheckedModules = new TreeSet<>();
     private List<String> unmatchedLimits;
+    private Optional<MethodComparison> methods = Optional.empty();
 
     /** @param folder for files of this measurement alone */
     public CommitComparison(
@@ -146,6 +149,7 @@ public final class CommitComparison {
     }
 
     private void compareTests() throws LaunchException, LimitException, IOException, InterruptedException {
+        Files.write(changedFiles(), checkout.changedFileNames(base, now));
         CountedSuites suites = countWorkingTree();
         if (suites.suites().isEmpty()) {
             return;
@@ -171,8 +175,9 @@ public final class CommitComparison {
     /** @param counted the base's run; empty if its counts came from the cache */
     private void judge(SavedSuites before, Optional<CountedSuites> counted, CountedSuites suites)
             throws LimitException, IOException, InterruptedException {
+        methods = Optional.of(new MethodComparison(before.code().editsIn(suites.classes())));
         reports.putAll(new SuiteComparison(base.name(), before, suites, options.limits(), options.strict())
-                .reports(counter(now), folder));
+                .reports(counter(now), methods.get(), folder));
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)
                 .forEach(uncheckedModules::addAll);
@@ -217,7 +222,11 @@ public final class CommitComparison {
     }
 
     private SuiteCounter counter(Commit commit) {
-        return new SuiteCounter(checkout, commit, cache.classFolder(folder));
+        return new SuiteCounter(checkout, commit, cache.classFolder(folder), changedFiles());
+    }
+
+    private Path changedFiles() {
+        return folder.resolve("changed-files");
     }
 
     /** A base that was not built is assumed to use the libraries of the working tree. */
@@ -243,6 +252,7 @@ public final class CommitComparison {
                         Stream.of(changes.notes(), checkout.notes(), notes)
                                 .flatMap(List::stream)
                                 .distinct()
-                                .toList()));
+                                .toList(),
+                        methods.map(all -> all.result(modules, options)).orElse(List.of())));
     }
 }

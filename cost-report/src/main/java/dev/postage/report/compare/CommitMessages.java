@@ -1,6 +1,7 @@
 package dev.postage.report.compare;
 
 import dev.postage.report.document.AcceptedReport;
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.PlainText;
@@ -33,7 +34,8 @@ public record CommitMessages(List<AcceptLine> lines, List<String> warnings) {
                         + line.commit() + " matches nothing that grew beyond a limit."));
         Upgrade upgrade = comparison.upgrade().orElse(new Upgrade(List.of(), List.of()));
         notes.addAll(upgrade.notes());
-        return acceptor.accepted().of(new Upgrade(upgrade.jars(), notes));
+        ReportDocument accepted = acceptor.accepted();
+        return accepted.of(new Upgrade(upgrade.jars(), notes, ChangedMethod.in(accepted)));
     }
 
     private static String malformed(String commit, String text) {

@@ -14,7 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows the growth in a report to an {@link Acceptor}, and writes its decisions into a copy of the report. */
@@ -22,13 +24,23 @@ public final class AcceptedReport {
     private final ReportDocument report;
     private final Acceptor acceptor;
 
+    /** The doubled methods that fail by themselves. One that causes a broken limit is decided with that limit. */
+    private final List<ChangedMethod> doubled;
+
     /** @param lines the newest first */
     public AcceptedReport(ReportDocument report, List<AcceptLine> lines) {
         this.report = report;
         Stream<Map<Record, Excess>> growth = Stream.concat(
                 report.measured().stream().map(AcceptedReport::growthOf),
                 report.suites().stream().map(AcceptedReport::growthOf));
-        this.acceptor = new Acceptor(growth.flatMap(each -> each.values().stream()), lines);
+        List<Excess> ofRows = growth.flatMap(each -> each.values().stream()).toList();
+        Set<String> causes =
+                ofRows.stream().flatMap(each -> each.causes().stream()).collect(Collectors.toSet());
+        this.doubled = ChangedMethod.in(report).stream()
+                .filter(method -> method.fails() && !causes.contains(method.cause()))
+                .toList();
+        this.acceptor =
+                new Acceptor(Stream.concat(ofRows.stream(), doubled.stream().map(ChangedMethod::excess)), lines);
     }
 
     /** The lines that name no cause of a broken limit on growth. */
@@ -39,8 +51,25 @@ public final class AcceptedReport {
     /** The report with its {@link Acceptance}s, and with the verdicts that remain. */
     public ReportDocument accepted() {
         List<TestSuite> suites = report.suites().stream().map(this::accepted).toList();
-        ReportDocument waived = report.map(this::accepted).with(report.exitCode(), suites);
+        ReportDocument waived = report.upgrade()
+                .map(this::accepted)
+                .map(report::of)
+                .orElse(report)
+                .map(this::accepted)
+                .with(report.exitCode(), suites);
         return waived.with(new DocumentMerger(Map.of("", waived)).exitCode().code(), waived.suites());
+    }
+
+    private Upgrade accepted(Upgrade upgrade) {
+        return new Upgrade(
+                upgrade.jars(),
+                upgrade.notes(),
+                upgrade.changedMethods().stream()
+                        .map(method -> method.decided(Optional.of(method)
+                                .filter(doubled::contains)
+                                .map(own -> acceptor.acceptances(List.of(own.excess()))
+                                        .get(0))))
+                        .toList());
     }
 
     private Measured accepted(Measured measured) {

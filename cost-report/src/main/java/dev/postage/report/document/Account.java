@@ -133,9 +133,11 @@ public record Account(ReportDocument report) {
 
     /** The causes of growth in a comparison of commits, whether or not they are accepted. */
     public List<Acceptance> acceptances() {
-        return Stream.concat(
+        return Stream.of(
                         report.measured().stream().flatMap(measured -> measured.metricDetails().acceptances().stream()),
-                        report.suites().stream().flatMap(suite -> suite.checked().acceptances().stream()))
+                        report.suites().stream().flatMap(suite -> suite.checked().acceptances().stream()),
+                        ChangedMethod.in(report).stream().flatMap(method -> method.acceptance().stream()))
+                .flatMap(each -> each)
                 .distinct()
                 .toList();
     }

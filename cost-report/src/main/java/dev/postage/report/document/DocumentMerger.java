@@ -97,7 +97,11 @@ final class DocumentMerger {
                 .flatMap(report -> Stream.concat(
                         report.measured().stream().map(it -> it.verdict().exitCode()),
                         report.suites().stream().map(TestSuite::outcome)));
+        Stream<ExitCode> methods = all.stream()
+                .flatMap(report -> ChangedMethod.in(report).stream())
+                .filter(ChangedMethod::fails)
+                .map(any -> ExitCode.LIMIT_BREACHED);
         boolean failed = all.stream().anyMatch(report -> !report.failed().isEmpty());
-        return ExitPolicy.merged(all.stream().map(ReportDocument::outcome), parts, failed);
+        return ExitPolicy.merged(all.stream().map(ReportDocument::outcome), Stream.concat(parts, methods), failed);
     }
 }

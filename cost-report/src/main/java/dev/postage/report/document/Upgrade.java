@@ -8,18 +8,31 @@ import java.util.stream.Stream;
  *
  * @param jars the jars that differ, starting with those that the user named
  * @param notes warnings that the two sides may not do the same work
+ * @param changedMethods the new and changed methods, if the sides are commits
  */
-public record Upgrade(List<JarChange> jars, List<String> notes) {
+public record Upgrade(
+        List<JarChange> jars,
+        List<String> notes,
+        @OmittedIfEmpty List<ChangedMethod> changedMethods) {
 
     public Upgrade {
         jars = List.copyOf(jars);
         notes = List.copyOf(notes);
+        changedMethods = List.copyOf(changedMethods);
+    }
+
+    /** An upgrade that changes none of the project's methods. */
+    public Upgrade(List<JarChange> jars, List<String> notes) {
+        this(jars, notes, List.of());
     }
 
     /** The union of both, without duplicates. */
     Upgrade with(Upgrade other) {
         return new Upgrade(
                 Stream.concat(jars.stream(), other.jars.stream()).distinct().toList(),
-                Stream.concat(notes.stream(), other.notes.stream()).distinct().toList());
+                Stream.concat(notes.stream(), other.notes.stream()).distinct().toList(),
+                Stream.concat(changedMethods.stream(), other.changedMethods.stream())
+                        .distinct()
+                        .toList());
     }
 }

@@ -2,6 +2,7 @@ package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.waste.ChangedLineWaste;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.cost.waste.WasteRule;
 import dev.postage.report.launch.Program;
@@ -14,15 +15,26 @@ import java.util.List;
 import java.util.Map;
 
 /** Applies the {@link WasteRule}s to a program, except where a comment in its source says not to. Not thread-safe. */
-final class WasteSearch {
+public final class WasteSearch {
     private static final String MARKER = "postage:ignore";
 
     private final ArgumentLines arguments;
     private final SourceFiles sources;
 
     WasteSearch(Program program) {
-        arguments = new ArgumentLines(new ClassFiles(program.classPath()));
-        sources = new SourceFiles(program.directory(), Map.of());
+        this(new ClassFiles(program.classPath()), new SourceFiles(program.directory(), Map.of()));
+    }
+
+    public WasteSearch(ClassFiles classes, SourceFiles sources) {
+        this.arguments = new ArgumentLines(classes);
+        this.sources = sources;
+    }
+
+    /** The waste on the changed lines of a method. */
+    public List<Waste> in(ChangedLineWaste method) {
+        return method.find(arguments::of).stream()
+                .filter(waste -> !isMarked(waste.line()))
+                .toList();
     }
 
     /** @param tree the steady cost by line */

@@ -52,6 +52,13 @@ public record SuiteAccount(
         return row.thrown() > 0 && row.thrown() < row.allRuns().runs();
     }
 
+    /** Whether a row asks the same of the code as it did in the baseline. */
+    public boolean doesSameWork(JudgedTest row) {
+        return row.runsBefore() > 0
+                && !row.edited()
+                && unchecked.getOrDefault(row.cost().method(), Unchecked.WAIVED) == Unchecked.WAIVED;
+    }
+
     /** The methods that ran in those of these rows that were compared with the baseline and checked. */
     public Set<MethodKey> checkedCode(List<JudgedTest> rows) {
         return SuiteCost.methodCosts(rows.stream()

@@ -30,14 +30,27 @@ public final class ClassOrigins {
      * @param className internal name with slashes
      */
     public void add(int classNumber, String className, ProtectionDomain domain) {
+        URL url = fileOf(className, domain);
+        if (url != null) {
+            add(classNumber, className, url);
+        }
+    }
+
+    /** Whether a class is from the project's main code, as far as the name of its folder or jar tells. */
+    public static boolean isMainCode(String className, ProtectionDomain domain) {
+        URL url = domain == null ? null : fileOf(className, domain);
+        CodeLocation location = url == null ? null : new CodeLocation(0, url);
+        return location != null && location.own && !location.holdsTests();
+    }
+
+    /** Null for a class from the JDK or from no file. */
+    private static URL fileOf(String className, ProtectionDomain domain) {
         CodeSource source = domain.getCodeSource();
         URL url = source == null ? null : source.getLocation();
         if (url == null || url.getProtocol().equals("quarkus")) {
             url = classPathFolderOf(className);
         }
-        if (url != null && url.getProtocol().equals("file")) {
-            add(classNumber, className, url);
-        }
+        return url != null && url.getProtocol().equals("file") ? url : null;
     }
 
     /** Records the class that the JVM has generated for a lambda, which has no file. */

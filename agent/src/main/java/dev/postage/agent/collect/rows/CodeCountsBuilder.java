@@ -5,6 +5,7 @@ import dev.postage.agent.collect.classes.CodeLocation;
 import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.InvocationDetails;
+import dev.postage.agent.collect.totals.MethodMeters;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
@@ -20,11 +21,13 @@ import java.util.Map;
 public final class CodeCountsBuilder {
     private final SiteRegistry registry;
     private final ClassOrigins origins;
+    private final MethodMeters methods;
     private final Map<Long, Integer> indexes = new HashMap<>();
     private final List<CodeCounts.Unit> units = new ArrayList<>();
     private final List<CodeCounts.Point> points = new ArrayList<>();
 
-    public CodeCountsBuilder(SiteRegistry registry, ClassOrigins origins) {
+    public CodeCountsBuilder(SiteRegistry registry, ClassOrigins origins, MethodMeters methods) {
+        this.methods = methods;
         this.registry = registry;
         this.origins = origins;
     }
@@ -42,7 +45,8 @@ public final class CodeCountsBuilder {
         for (int row = 0; row < rows.length; row += CodeUse.ROW) {
             uses.add(new CodeCounts.Use(index(rows[row]), rows[row + 1], rows[row + 2], rows[row + 3]));
         }
-        return new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, all.problem);
+        return new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, all.problem)
+                .with(methods.named(all.inclusive));
     }
 
     private static PointCounts.Cost oneTime(InvocationDetails runs) {

@@ -156,13 +156,14 @@ public final class CostBuilder {
     }
 
     /** The whole cost, given the one-time work that these pages leave out. */
-    InvocationCost build(CostBuilder oneTime) {
+    InvocationCost build(CostBuilder oneTime, CodeUse inclusive) {
         for (int library = 0; library < libraries.length; library++) {
             if (libraries[library] != 0) {
                 code.add(CodeUse.libraryKey(library), libraries[library], 0, 0);
             }
         }
         String problem = sizeMissing || oneTime.sizeMissing ? CLASS_GONE : "";
-        return totals().plus(oneTime.totals()).with(new InvocationDetails(oneTime.sums, code.build(), 0, problem));
+        return totals().plus(oneTime.totals())
+                .with(new InvocationDetails(oneTime.sums, code.build(), inclusive, 0, problem));
     }
 }

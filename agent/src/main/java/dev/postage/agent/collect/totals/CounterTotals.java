@@ -1,6 +1,8 @@
 package dev.postage.agent.collect.totals;
 
+import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSheet;
+import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.boot.PostageTreeNode;
 import dev.postage.agent.collect.classes.ClassOrigins;
@@ -23,6 +25,7 @@ public final class CounterTotals {
     public static final int ALL_CLASSES = Integer.MIN_VALUE;
 
     public final BufferReader buffers;
+    public final MethodMeters methods = new MethodMeters();
 
     private final Instrumentation vm;
     private final SiteRegistry registry;
@@ -54,14 +57,21 @@ public final class CounterTotals {
      * @param own the pages of everything but one-time work
      */
     public InvocationCost of(long[][] own, long[][] oneTime) {
-        return new CostBuilder(this).read(own).build(new CostBuilder(this).read(oneTime));
+        return new CostBuilder(this).read(own).build(new CostBuilder(this).read(oneTime), CodeUse.NONE);
+    }
+
+    /** The cost so far on a sheet that another thread has borrowed. */
+    public InvocationCost soFar(PostageThread state, PostageSheet sheet) {
+        return new CostBuilder(this)
+                .read(PostagePages.of(state, sheet))
+                .build(new CostBuilder(this).read(PostagePages.of(state, sheet.oneTime)), methods.read(sheet));
     }
 
     /** The cost on a sheet, whose counts are moved to another. No thread may be counting on either. */
     public InvocationCost drain(PostageSheet sheet, PostageSheet target) {
         return new CostBuilder(this)
                 .drain(sheet, target)
-                .build(new CostBuilder(this).drain(sheet.oneTime, target.oneTime));
+                .build(new CostBuilder(this).drain(sheet.oneTime, target.oneTime), methods.read(sheet));
     }
 
     /**

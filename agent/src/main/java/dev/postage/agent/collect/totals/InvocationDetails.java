@@ -13,6 +13,9 @@ public final class InvocationDetails {
     /** The code that ran, apart from one-time work. */
     public final CodeUse code;
 
+    /** The readings of {@link MethodMeters}. */
+    public final CodeUse inclusive;
+
     /** The sum of the digests of their arguments, which does not depend on their order. */
     public final int arguments;
 
@@ -21,6 +24,11 @@ public final class InvocationDetails {
 
     /** @param oneTime not copied */
     public InvocationDetails(long[] oneTime, CodeUse code, int arguments, String problem) {
+        this(oneTime, code, CodeUse.NONE, arguments, problem);
+    }
+
+    InvocationDetails(long[] oneTime, CodeUse code, CodeUse inclusive, int arguments, String problem) {
+        this.inclusive = inclusive;
         this.oneTime = oneTime;
         this.code = code;
         this.arguments = arguments;
@@ -40,6 +48,7 @@ public final class InvocationDetails {
         return new InvocationDetails(
                 sums,
                 code.plus(other.code, sign),
+                inclusive.plus(other.inclusive, sign),
                 arguments + sign * other.arguments,
                 problem.isEmpty() ? other.problem : problem);
     }

@@ -2,8 +2,10 @@ package dev.postage.agent.collect.totals;
 
 import dev.postage.agent.boot.PostageBuffers;
 import dev.postage.agent.boot.PostageExecution;
+import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSheet;
+import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 
 /** Lends sheets. The one that came back last goes out first, because its pages are the likeliest to be in a cache. Thread-safe. */
@@ -19,6 +21,9 @@ public final class SheetPool {
         sheet.oneTime.fit();
         PostageBuffers.lend(sheet);
         PostageBuffers.lend(sheet.oneTime);
+        if (PostageMethodCosts.on) {
+            MethodMeters.attach(sheet, state.methodMeter, execution instanceof PostageSlice);
+        }
         execution.outerSheet = state.sheet;
         execution.sheet = sheet;
         PostagePages.use(state, sheet);

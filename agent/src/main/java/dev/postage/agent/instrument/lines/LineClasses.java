@@ -4,19 +4,29 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.agent.library.InlinedLines;
 import java.util.List;
+import java.util.Set;
 
-/** The classes whose methods are counted by source line. Immutable. */
+/** Chooses the {@link Detail} of each class. Immutable. */
 public final class LineClasses {
     private final ClassPrefixes classes;
 
-    /** @param names as for {@link ClassPrefixes} */
-    public LineClasses(List<String> names) {
+    private final Set<String> changedFiles;
+
+    /**
+     * Chooses by these options.
+     *
+     * @param names the classes to count by source line, as for {@link ClassPrefixes}
+     * @param changedFiles the names of the source files whose calls are totalled
+     */
+    public LineClasses(List<String> names, Set<String> changedFiles) {
+        this.changedFiles = changedFiles;
         classes = new ClassPrefixes(names);
     }
 
     /** Initialises what splitting needs. Doing that later would use up the program's identity hash codes. */
     public void prepare() throws ClassNotFoundException {
-        if (!classes.isEmpty()) {
+        Class.forName(Detail.class.getName());
+        if (!classes.isEmpty() || !changedFiles.isEmpty()) {
             Class.forName(SourceSite.class.getName());
             Class.forName(LineScanner.class.getName());
             Class.forName(LineDigests.class.getName());
@@ -25,7 +35,15 @@ public final class LineClasses {
         }
     }
 
-    /** Whether the class with this internal name is one of them. */
+    /** The detail of a class, given whether it is main code whose methods are totalled. */
+    public Detail detailOf(String className, byte[] classFile, boolean metered) {
+        if (!metered) {
+            return contains(className) ? Detail.LINES : Detail.NONE;
+        }
+        return changedFiles.contains(LineScanner.fileOf(classFile)) ? Detail.CALLS : Detail.METHODS;
+    }
+
+    /** Whether the class with this internal name is counted by source line. */
     public boolean contains(String className) {
         return classes.contains(className);
     }

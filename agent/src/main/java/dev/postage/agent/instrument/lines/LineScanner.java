@@ -31,6 +31,13 @@ public final class LineScanner extends ClassVisitor {
         return lines == null || lines.isEmpty() ? Optional.empty() : Optional.of(lines);
     }
 
+    /** The name of a class's source file; empty if it has none. */
+    static String fileOf(byte[] classFile) {
+        LineScanner scanner = new LineScanner();
+        new ClassReader(classFile).accept(scanner, ClassReader.SKIP_CODE);
+        return scanner.file;
+    }
+
     @Override
     public void visitSource(String source, String debug) {
         // generators of proxies name no file, or one such as <generated>

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument.plan;
 
+import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.instrument.classfile.InstrumentationException;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.OneTimeMethods;
@@ -26,6 +27,11 @@ public final class MethodCallbacks {
 
     /** The method's number among those that could be handlers, or -1. */
     private final int handler;
+
+    private Optional<MeteredClass.Row> meter = Optional.empty();
+
+    /** The call that the next instruction makes, if calls are metered too. */
+    private Optional<MeteredClass.Row> meteredCall = Optional.empty();
 
     MethodCallbacks(ClassContext context, MethodPlan plan) {
         this.context = context;
@@ -92,10 +98,47 @@ public final class MethodCallbacks {
         }
 
         deliveryBegins(mv);
+        if (meter.isPresent()) {
+            meter.get().begins(mv);
+        }
+    }
+
+    /** Has the method totalled with its callees. To be called before any code is emitted. */
+    public void meterIn(MeteredClass type) {
+        meter = type.rowOf(plan);
+    }
+
+    /** Has the next call totalled too, if the site is one. */
+    public void meterCall(SourceSite site) {
+        if (meter.isPresent() && !site.callee().isEmpty()) {
+            meteredCall = Optional.of(meter.get().call(site));
+        }
+    }
+
+    /** Emits the callbacks before a call, which may be the one that initialises {@code this}. */
+    public void callBegins(MethodVisitor mv, boolean initialises) {
+        if (initialises && meter.isPresent()) {
+            meter.get().superCallBegins(mv);
+        } else if (meteredCall.isPresent()) {
+            meteredCall.get().begins(mv);
+        }
+    }
+
+    /** Emits the callbacks after that call has returned. */
+    public void callEnds(MethodVisitor mv, boolean initialises) {
+        if (initialises && meter.isPresent()) {
+            meter.get().superCallEnds(mv);
+        } else if (meteredCall.isPresent()) {
+            meteredCall.get().ends(mv, false);
+        }
+        meteredCall = Optional.empty();
     }
 
     /** Emits the exit callbacks. They run after the method's count has been added to the page. */
     public void ends(MethodVisitor mv, boolean thrown) {
+        if (meter.isPresent()) {
+            meter.get().ends(mv, thrown);
+        }
         if (thrown && acceptsTasks) {
             TaskCalls.rejected(mv);
         }

@@ -80,14 +80,20 @@ public final class CountingMethodVisitor extends MethodVisitor {
         return superCall;
     }
 
-    /** Counts the code from here on as a site within a source line. Only valid when counting by call path. */
+    /** Counts the code from here on as a site within a source line. Without call paths, only calls are sites. */
     public void continueAt(SourceSite site) {
-        paths.move(site.appendTo(plan.descriptor()), count);
+        if (plan.byPath()) {
+            paths.move(site.appendTo(plan.descriptor()), count);
+        } else {
+            plan.callbacks().meterCall(site);
+        }
     }
 
-    /** Counts the code from here on as that of the whole method. Only valid when counting by call path. */
+    /** Counts the code from here on as that of the whole method. */
     public void continueAsWhole() {
-        paths.move(plan.descriptor(), count);
+        if (plan.byPath()) {
+            paths.move(plan.descriptor(), count);
+        }
     }
 
     // ---- counting
@@ -254,9 +260,11 @@ public final class CountingMethodVisitor extends MethodVisitor {
         messages.beforeCall(owner, name);
         lambdaTests.before(owner, name, descriptor);
         MetricEmitter.Call measured = new MetricEmitter.Call(opcode, owner, name, descriptor, initialises);
+        plan.callbacks().callBegins(mv, initialises);
         metrics.beforeCall(measured);
         call.emit(opcode, owner, name, descriptor, isInterface, initialises);
         metrics.afterCall(measured);
+        plan.callbacks().callEnds(mv, initialises);
         lambdaTests.after(owner, descriptor);
     }
 
@@ -264,7 +272,9 @@ public final class CountingMethodVisitor extends MethodVisitor {
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
         metrics.beforeInstruction(Opcodes.INVOKEDYNAMIC);
         countAndSettle(1);
+        plan.callbacks().callBegins(mv, false);
         mv.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
+        plan.callbacks().callEnds(mv, false);
     }
 
     @Override

@@ -54,6 +54,13 @@ public final class Checkout {
         build.limitTo(repository.changedFiles(base.hash(), now.hash()));
     }
 
+    /** The names of the files that differ between two commits, without their folders. */
+    public List<String> changedFileNames(Commit base, Commit now) throws LaunchException, InterruptedException {
+        return repository.changedFiles(base.hash(), now.hash()).stream()
+                .map(file -> file.substring(file.lastIndexOf('/') + 1))
+                .toList();
+    }
+
     /** The folders with changed code that the build of {@code now} leaves out, such as an included build's. */
     public List<String> changedElsewhere(Commit base, Commit now)
             throws LaunchException, IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.runs.Glob;
 import java.util.List;
 
 /**
@@ -10,6 +11,7 @@ import java.util.List;
  * @param requireChecked whether every changed method must run in a checked test
  * @param buildArguments for Maven or Gradle; they may contain secrets
  * @param included paths or globs of ignored files that both checkouts need
+ * @param noAdvice the lines and methods whose waste is left out
  */
 public record CommitOptions(
         List<String> limits,
@@ -17,7 +19,8 @@ public record CommitOptions(
         boolean requireChecked,
         Subject subject,
         List<String> buildArguments,
-        List<String> included) {
+        List<String> included,
+        List<Glob> noAdvice) {
     public CommitOptions {
         limits = List.copyOf(limits);
         buildArguments = List.copyOf(buildArguments);

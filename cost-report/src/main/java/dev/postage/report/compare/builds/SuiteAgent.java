@@ -11,9 +11,10 @@ import java.util.stream.Stream;
  *
  * @param jar an absolute path
  * @param classCache an existing folder, which all modules and commits share
+ * @param changedFiles lists the names of the files that the change has edited
  * @param longTimeouts whether the timeouts of tests are extended
  */
-public record SuiteAgent(Path jar, Path classCache, boolean longTimeouts) {
+public record SuiteAgent(Path jar, Path classCache, Path changedFiles, boolean longTimeouts) {
     /** Instrumented methods have larger frames. */
     private static final String STACK_SIZE = "-Xss8m";
 
@@ -52,7 +53,8 @@ public record SuiteAgent(Path jar, Path classCache, boolean longTimeouts) {
         exchange.set(
                 "agent",
                 List.of("-javaagent:" + jar + "=out={counts}/{pid}.counts,woven="
-                        + classCache.toString().replace(",", ",,") + (longTimeouts ? ",timeouts=long" : "")));
+                        + classCache.toString().replace(",", ",,") + ",methods="
+                        + changedFiles.toString().replace(",", ",,") + (longTimeouts ? ",timeouts=long" : "")));
         exchange.set(
                 "default-options",
                 Stream.concat(Stream.of(STACK_SIZE, NO_FUZZING_PROBES), JIT_OPTIONS.stream())

@@ -58,7 +58,10 @@ public final class SuiteCache {
     record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached) {
         boolean covers(CountedSuites now) {
             boolean lacksCode = !unreached.isEmpty()
-                    && !suites.methods().keySet().containsAll(now.classes().keySet());
+                    && !suites.code()
+                            .modules()
+                            .keySet()
+                            .containsAll(now.classes().keySet());
             return !lacksCode
                     && unreached.stream().noneMatch(now.suites()::containsKey)
                     && !suites.lacksTestsOf(now.outcomes());

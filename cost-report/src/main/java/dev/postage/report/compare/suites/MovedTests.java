@@ -38,7 +38,8 @@ public final class MovedTests {
                 followed(before.failing()),
                 followed(before.unfinished()),
                 followed(before.skipped()),
-                before.methods(),
+                before.code(),
+                before.methodCosts(),
                 before.notes());
     }
 

@@ -1,7 +1,9 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
@@ -45,10 +47,11 @@ public record SuiteComparison(String base, SavedSuites before, CountedSuites now
      * One report for each module with tests, and one for each test or module that has begun to fail.
      *
      * @param counter runs the working tree's tests again
+     * @param methods receives what the changed methods cost
      * @param scratch a folder for the baselines
      * @throws LimitException if a limit cannot apply to tests
      */
-    public Map<String, ReportDocument> reports(SuiteCounter counter, Path scratch)
+    public Map<String, ReportDocument> reports(SuiteCounter counter, MethodComparison methods, Path scratch)
             throws IOException, LimitException, InterruptedException {
         Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
         for (String module : now.suites().keySet()) {
@@ -59,16 +62,17 @@ public record SuiteComparison(String base, SavedSuites before, CountedSuites now
             verdicts.putAll(judgeAgain(doubtful(verdicts), counter, scratch));
         }
         Map<String, ReportDocument> reports = new LinkedHashMap<>();
-        addChangedMethods(verdicts);
+        addChangedMethods(verdicts, methods.edits());
+        methods.add(before.methodCosts().comparedWith(verdicts, methods.edits()));
         verdicts.forEach((module, verdict) -> reports.put(label(module), ReportDocument.of(verdict, false)));
         reports.putAll(failures);
         return reports;
     }
 
     /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */
-    private void addChangedMethods(Map<String, JudgedSuite> verdicts) {
-        List<CodeChange> changed = SuiteBooks.withoutStartup(
-                before.changedMethods(now.classes()), now.suites().values());
+    private void addChangedMethods(Map<String, JudgedSuite> verdicts, Edits edits) {
+        List<CodeChange> changed =
+                SuiteBooks.withoutStartup(edits.changes(), now.suites().values());
         String first = verdicts.keySet().iterator().next();
         verdicts.replaceAll((module, judged) -> {
             Set<MethodKey> checked = judged.account().checkedCode(judged.tests());

@@ -26,8 +26,9 @@ import java.util.TreeMap;
  * timeout, the test is counted once more with a longer one, because a count that was cut short could hide a regression.
  *
  * @param classCache the folder of instrumented classes
+ * @param changedFiles as in {@link SuiteAgent}
  */
-public record SuiteCounter(Checkout checkout, Commit commit, Path classCache) {
+public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Path changedFiles) {
 
     private record Run(TestOutcomes outcomes, Map<String, Path> counts) {}
 
@@ -74,7 +75,7 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache) {
     }
 
     private Optional<SuiteAgent> agent(boolean longTimeouts) throws LaunchException {
-        return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, longTimeouts));
+        return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, changedFiles, longTimeouts));
     }
 
     private Run again(String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)

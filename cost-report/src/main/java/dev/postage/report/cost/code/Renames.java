@@ -60,6 +60,16 @@ public final class Renames {
         return row;
     }
 
+    /** Today's name of one of the baseline's methods. */
+    MethodKey of(MethodKey old) {
+        return isEmpty()
+                ? old
+                : new MethodKey(
+                        newNames.of(old.className()),
+                        methods.newName(old.className(), old.name()),
+                        newNames.inDescriptor(old.descriptor()));
+    }
+
     /** The baseline's digests, as if it had been saved with today's names. */
     public SavedCode code() {
         if (isEmpty()) {

@@ -32,6 +32,11 @@ public final class Actions {
         return SourceNames.withoutPackage(callee).replace('#', '.');
     }
 
+    /** What a call does, such as {@code calls String.matches}. */
+    public static String describeCall(SourceSite site) {
+        return describe(of(site));
+    }
+
     static boolean callSameClass(String action, String other) {
         int dot = action.indexOf('.');
         return dot > 0 && other.startsWith(action.substring(0, dot + 1));

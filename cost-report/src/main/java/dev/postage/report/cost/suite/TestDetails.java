@@ -1,5 +1,6 @@
 package dev.postage.report.cost.suite;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -17,9 +18,15 @@ import java.util.stream.Stream;
  * @param arguments a digest of the arguments of all its runs, from 0 to 255. It is 0 unless the agent option {@code test} names it,
  *     because a test framework takes arguments from code that Postage sees
  * @param expectsException whether it passes by throwing an exception
+ * @param inclusive the cost of the project's methods with their callees, if two commits are being compared
  */
 public record TestDetails(
-        Counts firstOneTime, Counts laterOneTime, List<Use> uses, int arguments, boolean expectsException) {
+        Counts firstOneTime,
+        Counts laterOneTime,
+        List<Use> uses,
+        int arguments,
+        boolean expectsException,
+        List<InclusiveCost> inclusive) {
     /** The bits of the digest of arguments. Earlier releases stored 31, enough to confirm a guess of a secret. */
     public static final int ARGUMENT_MASK = 0xFF;
 
@@ -40,6 +47,10 @@ public record TestDetails(
                         ? uses
                         : Stream.concat(uses.stream(), other.uses.stream()).toList(),
                 (arguments + other.arguments) & ARGUMENT_MASK,
-                expectsException || other.expectsException);
+                expectsException || other.expectsException,
+                other.inclusive.isEmpty()
+                        ? inclusive
+                        : Stream.concat(inclusive.stream(), other.inclusive.stream())
+                                .toList());
     }
 }

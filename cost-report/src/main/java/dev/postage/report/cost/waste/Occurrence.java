@@ -27,9 +27,10 @@ record Occurrence(LineCost place, LineCost payer, String problem, String remedy,
         return new Occurrence(place, payer, problem, remedy, times + other.times, cost.plus(other.cost));
     }
 
-    Waste asWaste(WasteRule rule, long messages) {
+    Waste asWaste(WasteRule rule, long messages, String unit) {
         long each = Math.round((double) times / messages);
-        String description = problem + (each > 1 ? ", " + each + " times per message" : " for each message");
+        String once = 10 * times >= 9 * messages ? " for each " + unit : " each time";
+        String description = problem + (each > 1 ? ", " + each + " times per " + unit : once);
         Optional<LineCost> elsewhere = Optional.of(payer).filter(line -> !line.equals(place));
         return new Waste(
                 rule.id(), place.with(description, Items.removedFrom(cost).positivePart(), elsewhere), remedy);

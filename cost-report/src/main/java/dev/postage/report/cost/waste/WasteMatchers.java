@@ -78,7 +78,7 @@ record WasteMatchers(
     }
 
     /** A factory offers no test for a setting other than trying it. */
-    private static String howToAvoid(OwnCall call) {
+    static String howToAvoid(OwnCall call) {
         return call.calls(FACTORY_SETTING)
                 ? "Configure the factory once, and keep it."
                 : "Test for this case before the call.";

@@ -45,7 +45,7 @@ public enum WasteRule {
     private static final long MIN_SHARE = 100;
 
     /** It must also take this many instructions or nanoseconds per message. */
-    private static final long MIN_COST = 100;
+    static final long MIN_COST = 100;
 
     private final String id;
     private final String description;
@@ -75,15 +75,19 @@ public enum WasteRule {
                 .toList();
     }
 
-    private Stream<Waste> find(WasteMatchers tree) {
+    Stream<Occurrence> occurrences(WasteMatchers tree) {
         Map<List<Object>, Occurrence> sums = new LinkedHashMap<>();
         matcher.apply(tree).forEach(each -> sums.merge(each.key(), each, Occurrence::plus));
-        return sums.values().stream()
+        return sums.values().stream();
+    }
+
+    private Stream<Waste> find(WasteMatchers tree) {
+        return occurrences(tree)
                 // anything rarer is probably a cache miss or a real error
                 .filter(each -> 10 * each.times() >= 9 * tree.messages())
                 .filter(each -> matters(each, tree, Counts::instructions)
                         || matters(each, tree, counts -> counts.extra(TimeEstimate.LABEL)))
-                .map(each -> each.asWaste(this, tree.messages()));
+                .map(each -> each.asWaste(this, tree.messages(), "message"));
     }
 
     private static boolean matters(Occurrence waste, WasteMatchers tree, ToLongFunction<Counts> metric) {

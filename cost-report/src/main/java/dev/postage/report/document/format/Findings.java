@@ -4,12 +4,14 @@ import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.size.Curve;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.Finding.Place;
 import dev.postage.report.document.section.size.SizeDiagnosis;
 import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.ChangedMethodWords;
 import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.document.text.LineFormatter;
 import dev.postage.report.document.text.MetricWords;
@@ -17,6 +19,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Collects the source lines behind the broken limits and notices of a report. */
@@ -26,14 +30,33 @@ final class Findings {
     /** One finding for each line, however many scenarios and tests it fails, in the order of the report. */
     static List<Finding> of(ReportDocument report) {
         Map<Place, Finding> byPlace = new LinkedHashMap<>();
-        Stream.concat(
+        Stream.of(
                         report.measured().stream()
                                 .filter(measured -> Account.of(measured) != Account.Result.ACCEPTED)
                                 .flatMap(Findings::of),
-                        report.suites().stream().flatMap(suite -> Stream.concat(of(suite), outsideRows(suite))))
+                        report.suites().stream().flatMap(suite -> Stream.concat(of(suite), outsideRows(suite))),
+                        ChangedMethod.in(report).stream().flatMap(Findings::of))
+                .flatMap(each -> each)
                 .sorted(Comparator.comparing(finding -> finding.level() == Finding.Level.NOTICE))
                 .forEach(finding -> byPlace.merge(finding.place(), finding, Finding::plus));
         return List.copyOf(byPlace.values());
+    }
+
+    private static Stream<Finding> of(ChangedMethod method) {
+        ChangedCode code = method.code();
+        String name = new ChangedMethodWords(method).name();
+        BiFunction<Integer, String, Finding> at = (line, text) -> new Finding(
+                new Place(
+                        code.className(), code.method().orElse(""), code.file().orElse(""), line),
+                "",
+                List.of(name),
+                List.of(text),
+                method.fails() && code.line().equals(Optional.of(line)) ? Finding.Level.CULPRIT : Finding.Level.NOTICE);
+        return Stream.concat(
+                new ChangedMethodWords(method)
+                        .doubling().flatMap(text -> code.line().map(line -> at.apply(line, name + text))).stream(),
+                method.advice().stream()
+                        .map(advice -> at.apply(advice.line(), advice.problem() + " " + advice.remedy())));
     }
 
     private static Stream<Finding> of(Measured measured) {

@@ -4,6 +4,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.ReportSections;
+import dev.postage.report.document.section.scenario.ChangedSourceSection;
 import dev.postage.report.document.section.scenario.SourceSection;
 import dev.postage.report.document.text.Resources;
 import dev.postage.report.document.text.XmlEscaper;
@@ -39,7 +40,9 @@ public final class HtmlReport {
                         .filter(flame -> flame.scenario().equals(scenario))
                         .map(flame -> Text.of(new Text.Link(flame.title(), flame.address())))
                         .toList(),
-                new SourceSection(report, sources).section());
+                List.of(
+                        new ChangedSourceSection(report, sources).section(),
+                        new SourceSection(report, sources).section()));
         HtmlWriter writer = new HtmlWriter();
         Html content = writer.sections(page.sections());
         Map<String, String> values = Map.of(

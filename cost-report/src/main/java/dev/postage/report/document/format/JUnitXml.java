@@ -1,10 +1,12 @@
 package dev.postage.report.document.format;
 
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
 import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.text.ChangedMethodWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.verdict.ExitCode;
@@ -44,9 +46,18 @@ public final class JUnitXml {
     }
 
     private static void suite(ReportDocument report, XMLStreamWriter xml) throws XMLStreamException {
-        List<TestCase> cases = Stream.concat(
+        List<TestCase> cases = Stream.of(
                         report.scenarios().stream().map(entry -> testCase(entry, report.fingerprint())),
-                        report.suites().stream().map(suite -> testCase(suite, report)))
+                        report.suites().stream().map(suite -> testCase(suite, report)),
+                        ChangedMethod.in(report).stream()
+                                .filter(ChangedMethod::fails)
+                                .map(ChangedMethodWords::new)
+                                .map(method -> new TestCase(
+                                        method.name(),
+                                        Outcome.FAILURE,
+                                        method.doubling().orElse("").strip(),
+                                        "")))
+                .flatMap(each -> each)
                 .toList();
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", SUITE);

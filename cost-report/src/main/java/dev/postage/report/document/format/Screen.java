@@ -127,7 +127,7 @@ record Screen(int columns, int rows, Detail detail) {
     int shown(int entries, String noun) {
         int limits = detail.compareTo(Detail.FEW_LIMITS) >= 0 ? FEWEST_LIMITS : rows > 1 ? USUAL_LIMITS : USUAL_ROWS;
         int most = noun.equals(Content.BROKEN_LIMIT) ? Math.max(rows, limits) : rows;
-        return entries - 1 <= most || noun.equals(Content.SOURCE_LINE) ? entries : most;
+        return entries - 1 <= most || Content.isCutToSize(noun) ? entries : most;
     }
 
     /** Breaks printable text into lines that fit after an indent of so many columns. */

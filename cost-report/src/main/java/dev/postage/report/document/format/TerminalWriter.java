@@ -94,8 +94,7 @@ public final class TerminalWriter {
         int shown = table.isRuled() ? rows : screen.shown(rows, table.noun());
         new TextTable(
                         table.firstRows(shown).withoutEmptyColumns(),
-                        (table.noun().equals(Content.SOURCE_LINE) ? Screen.COLUMNS : screen.columns())
-                                - indent.length(),
+                        (Content.isCutToSize(table.noun()) ? Screen.COLUMNS : screen.columns()) - indent.length(),
                         this::paint)
                 .lines()
                 .forEach(row -> line(indent + row));

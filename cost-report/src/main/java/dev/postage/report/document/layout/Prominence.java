@@ -9,6 +9,9 @@ import static dev.postage.report.document.layout.Prominence.Display.OPEN;
  * sections in the order of these constants. A terminal prints a folded section only with {@code --verbose}.
  */
 public enum Prominence {
+    /** What a change has done to its own methods. */
+    OPENING(OPEN, OPEN, OPEN),
+
     /** A reason why the command failed. */
     PROBLEM(OPEN, OPEN, OPEN),
     /** What was accepted, or can be. A terminal prints it last, and never cuts it. */

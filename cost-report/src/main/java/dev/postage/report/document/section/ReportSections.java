@@ -1,5 +1,6 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Page;
@@ -8,6 +9,7 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.comparison.AcceptSections;
 import dev.postage.report.document.section.comparison.ChangeSections;
+import dev.postage.report.document.section.comparison.ChangedMethodSections;
 import dev.postage.report.document.section.comparison.ComparisonSection;
 import dev.postage.report.document.section.comparison.UpgradeSections;
 import dev.postage.report.document.section.diagnosis.FailureSection;
@@ -49,8 +51,8 @@ public final class ReportSections {
     }
 
     /** The same with the source code in place of the table of expensive lines. */
-    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, Section source) {
-        return page(report, flameLinks, List.of(source), Verbosity.BRIEF, true);
+    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, List<Section> source) {
+        return page(report, flameLinks, source, Verbosity.BRIEF, true);
     }
 
     /** The report without the tests that a terminal has no room for. */
@@ -65,6 +67,7 @@ public final class ReportSections {
             Verbosity verbosity,
             boolean withRest) {
         List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report, failures(report) == 0)));
+        sections.addAll(new ChangedMethodSections(report).sections(withRest));
         sections.addAll(notices(report, verbosity));
         sections.addAll(lines);
         Overview overview = new Overview(report, comparesCommits(report) && !verbosity.verbose());
@@ -148,7 +151,8 @@ public final class ReportSections {
                 + report.measured().stream()
                         .filter(measured -> measured.verdict().exitCode() != ExitCode.WITHIN_LIMITS)
                         .count()
-                + SuiteFailures.count(report);
+                + SuiteFailures.count(report)
+                + ChangedMethod.in(report).stream().filter(ChangedMethod::fails).count();
     }
 
     /** Whether any change made a suite more expensive without failing a test. */

@@ -1,6 +1,7 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 
 /** The overall result of a report, for its headline and its last line. */
 final class ReportSummary {
+    /** A pass mentions the changed methods that grew this much, so that it does not read as an all-clear. */
+    private static final int NOTABLE_PERCENT = 5;
+
     private ReportSummary() {}
 
     static String headline(ReportDocument report) {
@@ -30,7 +34,11 @@ final class ReportSummary {
                         ? "Nothing was measured"
                         : anyUnchecked(report)
                                 ? "Some costs were not checked"
-                                : accepted(report) > 0 ? "Higher costs were accepted" : "All limits are met";
+                                : accepted(report) > 0
+                                        ? "Higher costs were accepted"
+                                        : anyDoubled(report)
+                                                ? "A changed method costs at least twice as much"
+                                                : "All limits are met";
             case LIMIT_BREACHED ->
                 report.suites().isEmpty() ? "A message costs more than its limit" : "A limit is broken";
             case NOT_COMPARABLE -> "Some costs could not be checked";
@@ -47,6 +55,7 @@ final class ReportSummary {
             case WITHIN_LIMITS ->
                 anyUnchecked(report)
                                 || accepted(report) > 0
+                                || anyDoubled(report)
                                 || new Account(report).largeGrowth().findAny().isPresent()
                         ? Tone.WARNING
                         : Tone.GOOD;
@@ -63,6 +72,11 @@ final class ReportSummary {
                 .distinct()
                 .toList();
         return report.exitCode() == 0 && !anyUnchecked(report) && results.equals(List.of(Account.Result.NO_LIMITS));
+    }
+
+    private static boolean anyDoubled(ReportDocument report) {
+        return ChangedMethod.in(report).stream()
+                .anyMatch(method -> method.doubled().isPresent());
     }
 
     private static long accepted(ReportDocument report) {
@@ -108,6 +122,15 @@ final class ReportSummary {
             parts.add("checked tests ran "
                     + Numbers.whole(changed - account.uncheckedMethods().size()) + " of "
                     + PlainText.counted(changed, "changed method"));
+        }
+        long dearer = ChangedMethod.in(report).stream()
+                .filter(method -> method.doubled().isPresent()
+                        || method.costs().stream().anyMatch(cost -> !cost.moved() && cost.percent() >= NOTABLE_PERCENT))
+                .count();
+        if (dearer > 0
+                && (report.exitCode() == 0 || ChangedMethod.in(report).stream().anyMatch(ChangedMethod::fails))) {
+            parts.add((changed > 0 ? Numbers.whole(dearer) : PlainText.counted(dearer, "changed method"))
+                    + (dearer == 1 ? " costs more" : " cost more"));
         }
         return String.join("; ", parts);
     }

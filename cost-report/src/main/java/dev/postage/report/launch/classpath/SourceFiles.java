@@ -58,9 +58,7 @@ public final class SourceFiles {
      * @param fileName the name of its source file as the class file records it, such as {@code Tariff.kt}
      */
     public Optional<String> find(String className, String fileName) {
-        List<Path> candidates = named(fileName)
-                .filter(file -> declaredPackage(file).equals(Prefixes.packageOf(className)))
-                .toList();
+        List<Path> candidates = candidates(className, fileName);
         candidates = preferring(candidates, file -> file.startsWith(directory));
         candidates = preferring(
                 candidates, file -> !TEST_FOLDER.matcher(relative(file)).find());
@@ -73,6 +71,18 @@ public final class SourceFiles {
                 .flatMap(this::read)
                 .map(SourceText::lines)
                 .orElse(List.of());
+    }
+
+    /** The source of a class, unless several modules have a file of that name in its package. */
+    public Optional<SourceText> onlyText(String className, String fileName) {
+        List<Path> files = candidates(className, fileName);
+        return files.size() == 1 ? read(files.get(0)) : Optional.empty();
+    }
+
+    private List<Path> candidates(String className, String fileName) {
+        return named(fileName)
+                .filter(file -> declaredPackage(file).equals(Prefixes.packageOf(className)))
+                .toList();
     }
 
     /** All readable files with this name, in any folder. */

@@ -68,7 +68,8 @@ final class CodeReader {
                 decoder.of(point.laterOneTime()).retaining(OF_CLASS_LOADING),
                 code.classFiles().isEmpty() ? List.of() : uses(point, units),
                 point.arguments(),
-                expectingException.contains(key(test.method())));
+                expectingException.contains(key(test.method())),
+                point.inclusive());
     }
 
     private void add(MethodCode method) {

@@ -12,9 +12,11 @@ import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.libraries.Library;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.ReportedTest;
+import dev.postage.report.compare.suites.SavedMethodCosts;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.TestOutcomes;
 import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.cost.code.BuiltCode;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.Secrets;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +41,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SuiteCacheIT {
     private static final ReportedTest SKIPPED = new ReportedTest("", "TillTest", "stores");
     private static final SavedSuites SAVED = new SavedSuites(
-            Map.of("", "costs"), Map.of(), List.of(), List.of(), List.of(SKIPPED), Map.of(), List.of("A note."));
+            Map.of("", "costs"),
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(SKIPPED),
+            new BuiltCode(Map.of()),
+            new SavedMethodCosts(List.of(), Map.of()),
+            List.of("A note."));
 
     private static final String ADD_SUBMODULE =
             "git clone -q . lib && git submodule add -q ./lib && git commit -qm Lib";

@@ -1,11 +1,11 @@
 package dev.postage.report.document.section.scenario;
 
-import dev.postage.report.document.MethodLines;
 import dev.postage.report.files.SourceText;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Chooses the lines of a method to show. It goes by indentation, which works for any language. */
 final class MethodExcerpt {
@@ -14,23 +14,19 @@ final class MethodExcerpt {
     private MethodExcerpt() {}
 
     /** The executed lines, their neighbours in the method and its declaration, by number and without their margin. */
-    static Map<Integer, String> of(MethodLines method, SourceText text) {
-        String name = method.method().equals("<init>")
-                ? method.className().replaceFirst(".*[.$]", "")
-                : method.method().replaceFirst("(?<=.)[$-].*", "");
+    static Map<Integer, String> of(String className, String method, Stream<Integer> lines, SourceText text) {
+        String name = method.equals("<init>")
+                ? className.replaceFirst(".*[.$]", "")
+                : method.replaceFirst("(?<=.)[$-].*", "");
         Pattern declaration = Pattern.compile("\\b" + Pattern.quote(name) + "`?\\s*\\(");
         Map<Integer, String> shown = new TreeMap<>();
-        method.lines().stream()
-                .map(MethodLines.Line::line)
-                .filter(line -> line <= text.lines().size())
-                .forEach(line -> {
-                    int first = start(text, line, declaration);
-                    IntStream near = IntStream.rangeClosed(
-                            Math.max(first, line - CONTEXT_LINES),
-                            Math.min(end(text, first, line), line + CONTEXT_LINES));
-                    IntStream.concat(IntStream.of(first), near)
-                            .forEach(number -> shown.put(number, expanded(text.line(number))));
-                });
+        lines.filter(line -> line <= text.lines().size()).forEach(line -> {
+            int first = start(text, line, declaration);
+            IntStream near = IntStream.rangeClosed(
+                    Math.max(first, line - CONTEXT_LINES), Math.min(end(text, first, line), line + CONTEXT_LINES));
+            IntStream.concat(IntStream.of(first), near)
+                    .forEach(number -> shown.put(number, expanded(text.line(number))));
+        });
         int margin = shown.values().stream()
                 .filter(code -> !code.isBlank())
                 .mapToInt(MethodExcerpt::indent)

@@ -113,8 +113,12 @@ public final class SourceSection {
                         + (candidates.isEmpty()
                                 ? " was not found. Write the report in the folder of its project."
                                 : " has changed since the measurement. Measure again, or check out that version."));
-        Map<Integer, String> code =
-                text.map(found -> MethodExcerpt.of(method, found)).orElse(Map.of());
+        Map<Integer, String> code = text.map(found -> MethodExcerpt.of(
+                        method.className(),
+                        method.method(),
+                        method.lines().stream().map(MethodLines.Line::line),
+                        found))
+                .orElse(Map.of());
         Map<Integer, Listings.Row> rows = new TreeMap<>();
         code.forEach((line, source) ->
                 rows.put(line, new Listings.Row(line, Optional.of(source), "", 0, List.of(), List.of())));

@@ -1,0 +1,153 @@
+package dev.postage.agent.collect.totals;
+
+import dev.postage.agent.boot.PostageMethodCosts;
+import dev.postage.agent.boot.PostageMethodMeter;
+import dev.postage.agent.boot.PostageSheet;
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.sites.AllocationSite;
+import dev.postage.agent.sites.BuiltInMetric;
+import dev.postage.agent.sites.ClassSites;
+import dev.postage.agent.sites.MethodSite;
+import dev.postage.agent.sites.MetricSite;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Sets up and reads each {@link PostageMethodMeter}. A reading is kept as a {@link CodeUse}, with one entry for a row's
+ * main columns and one for each of its events. Thread-safe.
+ */
+public final class MethodMeters {
+    /** The columns from {@link PostageMethodMeter#DEFERRED} on. */
+    private static final List<String> EVENTS = List.of(
+            InclusiveCost.DEFERRED,
+            InclusiveCost.THROWN,
+            InclusiveCost.PATTERNS,
+            "file.writes",
+            "file.bytes.written",
+            "file.reads",
+            "file.bytes.read",
+            "socket.writes",
+            "socket.bytes.written",
+            "sql.statements",
+            "http.calls",
+            "socket.roundtrips",
+            "exceptions.frames",
+            "file.syncs",
+            "file.operations");
+
+    private static final int COLUMN_BITS = 5;
+    private static final int ROW_BITS = 24;
+    private static final byte IGNORED = -1;
+    private static final byte[] COLUMN_OF_METRIC = new byte[BuiltInMetric.COUNT];
+
+    static {
+        for (BuiltInMetric metric : BuiltInMetric.values()) {
+            int event = EVENTS.indexOf(metric.label());
+            COLUMN_OF_METRIC[metric.number()] = event < 0 ? IGNORED : (byte) (PostageMethodMeter.DEFERRED + event);
+        }
+    }
+
+    private final Map<Long, Integer> ids = new HashMap<>();
+    private final List<MethodName> names = new ArrayList<>();
+
+    /** Tells the meters what the slots of a class count, before it can run. */
+    public static void describe(int classNumber, ClassSites sites) {
+        byte[] columns = new byte[sites.slots()];
+        Arrays.fill(columns, IGNORED);
+        for (MethodSite method : sites.methods()) {
+            columns[method.slot()] = PostageMethodMeter.INSTRUCTIONS;
+        }
+        for (AllocationSite site : sites.allocations()) {
+            boolean pattern = site.type().equals("java.util.regex.Pattern");
+            columns[site.slot()] = (byte) (pattern ? PostageMethodMeter.PATTERNS : PostageMethodMeter.OBJECTS);
+        }
+        for (MetricSite site : sites.metrics()) {
+            columns[site.slot()] = site.metric() < BuiltInMetric.COUNT ? COLUMN_OF_METRIC[site.metric()] : IGNORED;
+        }
+        PostageMethodCosts.describe(classNumber, columns);
+    }
+
+    /**
+     * A request inside a test uses the test's meter, so that new tests add nothing to what is compared.
+     *
+     * @param outer the meter that the thread is using, or null
+     */
+    static void attach(PostageSheet sheet, PostageMethodMeter outer, boolean slice) {
+        if (sheet.ownMeter == null) {
+            sheet.ownMeter = new PostageMethodMeter();
+        }
+        sheet.ownMeter.clear();
+        sheet.ownMeter.ofSlice = slice;
+        sheet.meter = outer == null || (slice && outer.ofSlice) ? sheet.ownMeter : outer;
+    }
+
+    /** The rows that have ended in a sheet's own meter. Its thread may be waiting in the others. */
+    CodeUse read(PostageSheet sheet) {
+        PostageMethodMeter meter = sheet.ownMeter;
+        if (meter == null || meter.rows == 1) {
+            return CodeUse.NONE;
+        }
+        long[] cells = meter.cells;
+        CodeUse.Builder reading = new CodeUse.Builder();
+        for (long entry : sorted(meter, Math.min(meter.rows, cells.length / PostageMethodMeter.WIDTH))) {
+            int row = (int) (entry & ((1 << ROW_BITS) - 1)) * PostageMethodMeter.WIDTH;
+            if (row > 0 && cells[row + PostageMethodMeter.DEPTH] == 0) {
+                add(reading, entry >> ROW_BITS << COLUMN_BITS, cells, row);
+            }
+        }
+        return reading.build();
+    }
+
+    /** The ID of each row's name, followed by the index of the row. */
+    private synchronized long[] sorted(PostageMethodMeter meter, int rows) {
+        String[] ofRows = meter.names;
+        long[] entries = new long[rows];
+        for (int row = 1; row < rows && row < ofRows.length && ofRows[row] != null; row++) {
+            Integer id = ids.get(meter.keys[row]);
+            if (id == null) {
+                id = names.size();
+                ids.put(meter.keys[row], id);
+                names.add(InclusiveCost.parse(ofRows[row]));
+            }
+            entries[row] = (long) id << ROW_BITS | row;
+        }
+        Arrays.sort(entries);
+        return entries;
+    }
+
+    private static void add(CodeUse.Builder reading, long key, long[] cells, int row) {
+        reading.add(
+                key,
+                cells[row + PostageMethodMeter.CALLS] + cells[row + PostageMethodMeter.DEFERRED],
+                cells[row + PostageMethodMeter.INSTRUCTIONS],
+                cells[row + PostageMethodMeter.OBJECTS]);
+        for (int column = PostageMethodMeter.DEFERRED; column < PostageMethodMeter.WIDTH; column++) {
+            if (cells[row + column] != 0) {
+                reading.add(key | column, cells[row + column], 0, 0);
+            }
+        }
+    }
+
+    /** Names a sum of readings, for the counts file. */
+    public synchronized List<InclusiveCost> named(CodeUse readings) {
+        long[] rows = PostageMethodCosts.overflowed ? new long[0] : readings.toArray();
+        List<InclusiveCost> costs = new ArrayList<>();
+        for (int first = 0, next; first < rows.length; first = next) {
+            Map<String, Long> events = new HashMap<>();
+            for (next = first + CodeUse.ROW; next < rows.length && column(rows[next]) != 0; next += CodeUse.ROW) {
+                events.put(EVENTS.get(column(rows[next]) - PostageMethodMeter.DEFERRED), rows[next + 1]);
+            }
+            MethodName name = names.get((int) (rows[first] >> COLUMN_BITS));
+            costs.add(new InclusiveCost(name, rows[first + 1], rows[first + 2], rows[first + 3], events));
+        }
+        return costs;
+    }
+
+    private static int column(long key) {
+        return (int) key & ((1 << COLUMN_BITS) - 1);
+    }
+}

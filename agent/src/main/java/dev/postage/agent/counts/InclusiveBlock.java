@@ -1,0 +1,100 @@
+package dev.postage.agent.counts;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Writes and reads the block that holds each point's {@link InclusiveCost}s. A name is spelled out at its first use. */
+final class InclusiveBlock {
+    private InclusiveBlock() {}
+
+    static boolean isNeeded(CodeCounts code) {
+        for (CodeCounts.Point point : code.points()) {
+            if (!point.inclusive().isEmpty()
+                    || (point.handedOver().isPresent()
+                            && !point.handedOver().get().details().inclusive().isEmpty())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static void write(CodeCounts code, BlockOutput payload) {
+        Map<List<String>, Integer> names = new HashMap<>();
+        for (CodeCounts.Point point : code.points()) {
+            write(point, names, payload);
+        }
+    }
+
+    private static void write(CodeCounts.Point point, Map<List<String>, Integer> names, BlockOutput payload) {
+        payload.number(point.inclusive().size());
+        for (InclusiveCost cost : point.inclusive()) {
+            // a record's hashCode would link method handles
+            List<String> name = List.of(
+                    cost.method().className(),
+                    cost.method().name(),
+                    cost.method().descriptor());
+            payload.number(names.getOrDefault(name, names.size()));
+            if (names.putIfAbsent(name, names.size()) == null) {
+                for (String part : name) {
+                    payload.text(part);
+                }
+            }
+            payload.number(cost.entries());
+            payload.number(cost.instructions());
+            payload.number(cost.blocks());
+            payload.number(cost.events().size());
+            for (Map.Entry<String, Long> event : new TreeMap<>(cost.events()).entrySet()) {
+                payload.text(event.getKey());
+                payload.number(event.getValue());
+            }
+        }
+        if (point.handedOver().isPresent()) {
+            write(point.handedOver().get().details(), names, payload);
+        }
+    }
+
+    /** Adds the block to the code of a file. */
+    static CodeCounts read(BlockInput payload, CodeCounts code) throws CountsFormatException {
+        List<MethodName> names = new ArrayList<>();
+        List<CodeCounts.Point> points = new ArrayList<>();
+        for (CodeCounts.Point point : code.points()) {
+            points.add(read(payload, point, names));
+        }
+        return new CodeCounts(code.classFiles(), code.units(), points);
+    }
+
+    private static CodeCounts.Point read(BlockInput payload, CodeCounts.Point point, List<MethodName> names)
+            throws CountsFormatException {
+        List<InclusiveCost> costs = new ArrayList<>();
+        for (int left = payload.count("costs of methods", 5); left > 0; left--) {
+            int name = CodeBlock.below(names.size() + 1L, payload, "a method");
+            if (name == names.size()) {
+                names.add(new MethodName(
+                        payload.text("a class name"), payload.text("a method name"), payload.text("a descriptor")));
+            }
+            costs.add(new InclusiveCost(
+                    names.get(name),
+                    payload.number("calls"),
+                    payload.number("instructions"),
+                    payload.number("blocks"),
+                    events(payload)));
+        }
+        Optional<CodeCounts.HandedOver> work = point.handedOver();
+        if (work.isPresent()) {
+            work = Optional.of(work.get().with(read(payload, work.get().details(), names)));
+        }
+        return point.with(work).with(costs);
+    }
+
+    private static Map<String, Long> events(BlockInput payload) throws CountsFormatException {
+        Map<String, Long> events = new HashMap<>();
+        for (int left = payload.count("events", 2); left > 0; left--) {
+            events.put(payload.text("an event"), payload.number("a count"));
+        }
+        return events;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.postage.agent.counts;
+
+import java.util.Map;
+
+/**
+ * What a method of the project, or one call in it, cost in all runs of a test or request. It includes callees and
+ * lambdas, but no one-time work.
+ *
+ * @param method for a call, its descriptor ends with a {@link SourceSite}
+ * @param entries how often it began while it was not on the stack, including the {@link #DEFERRED} times
+ * @param events by the label of a metric, or by one of the constants here. Patterns, reads and writes are those that
+ *     no other method of the project has made
+ */
+public record InclusiveCost(MethodName method, long entries, long instructions, long blocks, Map<String, Long> events) {
+    /** A lambda ran after its method had returned, or on another thread. */
+    public static final String DEFERRED = "deferred";
+
+    /** It ended with an exception. */
+    public static final String THROWN = "thrown";
+
+    /** It compiled a regular expression. */
+    public static final String PATTERNS = "patterns";
+
+    public InclusiveCost {
+        events = Map.copyOf(events);
+    }
+
+    /** Joins the names of a method into one constant for instrumented code. The class's name has slashes. */
+    public static String join(String className, String name, String descriptor) {
+        return className + "." + name + "." + descriptor;
+    }
+
+    /** Reverses {@link #join}. */
+    public static MethodName parse(String joined) {
+        String[] parts = joined.split("\\.", 3);
+        return new MethodName(parts[0].replace('/', '.'), parts[1], parts[2]);
+    }
+}

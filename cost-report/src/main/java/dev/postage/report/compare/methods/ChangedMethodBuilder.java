@@ -1,0 +1,123 @@
+package dev.postage.report.compare.methods;
+
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.lines.Actions;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.cost.waste.ChangedLineWaste;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.measure.WasteSearch;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.account.DoublingRule;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Describes one edited method for the report.
+ *
+ * @param workloads those that ran it, starting with the one that matters most
+ */
+record ChangedMethodBuilder(EditedMethod method, List<MethodWorkload> workloads) {
+    /** These calls only drive a loop or box a value, so they weigh a tenth. */
+    private static final Pattern PLUMBING =
+            Pattern.compile("java\\..*#(iterator|hasNext|next|size|valueOf|\\w+Value)|lambda");
+
+    static ChangedMethodBuilder of(EditedMethod method, List<MethodWorkload> all) {
+        MethodKey key = method.key();
+        return new ChangedMethodBuilder(
+                method,
+                all.stream()
+                        .filter(work -> compared(work, key).after().calls() > 0 || work.compares(key))
+                        .sorted(Comparator.comparing((MethodWorkload work) ->
+                                        new DoublingRule(work).doubled(key).isEmpty())
+                                .thenComparing(work -> !work.compares(key))
+                                .thenComparingLong(work -> -compared(work, key).percent()))
+                        .toList());
+    }
+
+    /** @param strict whether doubling fails */
+    ChangedMethod build(boolean strict, List<Waste> waste, Optional<String> source) {
+        MethodKey key = method.key();
+        Optional<MethodWorkload> lead = workloads.stream().findFirst();
+        Optional<MetricId> doubled = lead.flatMap(work -> new DoublingRule(work).doubled(key));
+        Map<SourceSite, Counts> sites =
+                lead.map(work -> present(work, key).sites()).orElse(Map.of());
+        ChangedCode code = ChangedCode.of(method.change());
+        Optional<Integer> line =
+                telling(sites, method.changedLines()).map(SourceSite::line).or(code::line);
+        return new ChangedMethod(
+                new ChangedCode(code.kind(), code.className(), code.method(), code.descriptor(), code.file(), line),
+                workloads.stream().map(work -> compared(work, key)).toList(),
+                doubled,
+                strict && doubled.isPresent(),
+                Optional.empty(),
+                method.lines().stream().map(number -> line(number, sites)).toList(),
+                waste.stream()
+                        .map(each -> new ChangedMethod.Remedy(
+                                each.rule(), each.line().line(), each.problem() + ".", each.remedy()))
+                        .toList(),
+                source);
+    }
+
+    /** Each finding once, however many workloads show it. */
+    Stream<Waste> waste(WasteSearch search) {
+        MethodKey key = method.key();
+        Map<String, Waste> found = new LinkedHashMap<>();
+        for (MethodWorkload work : workloads) {
+            MethodCost cost = work.all().getOrDefault(key, MethodCost.NONE);
+            Counts growth = work.before(key).calls() > 0 ? work.growth(key) : Counts.ZERO;
+            search.in(new ChangedLineWaste(method, cost, growth))
+                    .forEach(each -> found.putIfAbsent(each.line().line() + each.remedy(), each));
+        }
+        return found.values().stream();
+    }
+
+    private static ChangedMethod.Compared compared(MethodWorkload work, MethodKey key) {
+        return new ChangedMethod.Compared(
+                work.name(),
+                Optional.of(ChangedMethod.Totals.of(work.before(key))).filter(any -> work.compares(key)),
+                ChangedMethod.Totals.of(present(work, key)),
+                new DoublingRule(work).isMoved(key));
+    }
+
+    private static MethodCost present(MethodWorkload work, MethodKey key) {
+        return work.compares(key) ? work.after(key) : work.all().getOrDefault(key, MethodCost.NONE);
+    }
+
+    private ChangedMethod.Line line(int number, Map<SourceSite, Counts> sites) {
+        Counts sum = sites.keySet().stream()
+                .filter(site -> site.line() == number)
+                .map(sites::get)
+                .reduce(Counts.ZERO, Counts::plus);
+        Optional<SourceSite> call = telling(sites, Set.of(number));
+        return new ChangedMethod.Line(
+                number,
+                method.changedLines().contains(number),
+                call.map(Actions::describeCall).orElse(""),
+                call.map(site -> sites.get(site).extra(MethodCost.ENTRIES)).orElse(0L),
+                sum.instructions(),
+                sum.blocks());
+    }
+
+    /** The call in these lines that says most about their cost. */
+    private static Optional<SourceSite> telling(Map<SourceSite, Counts> sites, Set<Integer> lines) {
+        return sites.keySet().stream()
+                .filter(site -> lines.contains(site.line()))
+                .max(Comparator.comparingLong(
+                                (SourceSite site) -> sites.get(site).instructions()
+                                        / (PLUMBING.matcher(site.callee()).matches() ? 10 : 1))
+                        .thenComparingInt(site -> -site.line())
+                        .thenComparing(SourceSite::callee));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.postage.report.compare.methods;
+
+import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.files.SourceText;
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.SourceFiles;
+import dev.postage.report.measure.WasteSearch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects what the edited methods cost in each workload of a comparison. Not thread-safe. */
+public final class MethodComparison {
+    private final Edits edits;
+    private final List<MethodWorkload> workloads = new ArrayList<>();
+
+    public MethodComparison(Edits edits) {
+        this.edits = edits;
+    }
+
+    public Edits edits() {
+        return edits;
+    }
+
+    public void add(MethodWorkload workload) {
+        workloads.add(workload);
+    }
+
+    /** The methods for the report, the most important first. The later commit must be checked out, with these modules. */
+    public List<ChangedMethod> result(List<BuiltModule> modules, CommitOptions options) {
+        if (modules.isEmpty() || edits.methods().isEmpty()) {
+            return List.of();
+        }
+        SourceFiles sources = new SourceFiles(modules.get(0).folder(), Map.of());
+        WasteSearch search = new WasteSearch(
+                new ClassFiles(modules.stream()
+                        .flatMap(module -> module.layout().classFolders().stream())
+                        .toList()),
+                sources);
+        Map<String, Optional<String>> digests = new HashMap<>();
+        return edits.methods().values().stream()
+                .map(method -> ChangedMethodBuilder.of(method, workloads))
+                // a static initialiser is compared as startup, unless its lambdas ran
+                .filter(each -> !each.workloads().isEmpty()
+                        || !each.method().key().name().equals("<clinit>"))
+                .map(each -> each.build(
+                        options.strict(),
+                        each.waste(search)
+                                .filter(waste -> options.noAdvice().stream().noneMatch(waste::isAt))
+                                .toList(),
+                        digests.computeIfAbsent(
+                                each.method().key().className(),
+                                any -> digest(each.method().change(), sources))))
+                .sorted(Comparator.comparing(
+                                (ChangedMethod method) -> method.doubled().isEmpty())
+                        .thenComparing(method -> method.advice().isEmpty())
+                        .thenComparingDouble(method -> -weight(method)))
+                .toList();
+    }
+
+    /**
+     * The instructions that a method has gained or lost, weighted by their share of its cost. That puts real
+     * growth before the noise of a large method.
+     */
+    private static double weight(ChangedMethod method) {
+        if (method.costs().isEmpty()) {
+            return -1;
+        }
+        ChangedMethod.Compared cost = method.costs().get(0);
+        double now = (double) cost.after().instructions();
+        double old =
+                (double) cost.before().map(ChangedMethod.Totals::instructions).orElse(0L);
+        // for a new method and for moved work, the callers tell what it means, so they come first
+        return cost.ranTwice() && !cost.moved() ? (now - old) * (now - old) / Math.max(now, old) : now / (now + 1);
+    }
+
+    private static Optional<String> digest(CodeChange change, SourceFiles sources) {
+        return sources.onlyText(change.key().className(), change.sourceFile()).map(SourceText::digest);
+    }
+}

@@ -1,0 +1,139 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.agent.library.LambdaOwners;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The {@link ChangedMethods} between two builds, as their authors see them: with their lambdas and changed lines. */
+public final class Edits {
+    private final Renames renames;
+    private final Map<String, List<SavedMethod>> saved;
+    private final Map<String, CompiledClass> classes;
+    private final List<CodeChange> changes;
+    private final Map<MethodKey, EditedMethod> methods = new LinkedHashMap<>();
+
+    public Edits(SavedCode before, ProjectCode now) {
+        renames = new Renames(before, now);
+        SavedCode renamed = renames.code();
+        saved = renamed.allClasses();
+        classes = now.files().byName();
+        changes = ChangedMethods.between(renamed, now);
+        changes.stream()
+                .collect(Collectors.groupingBy(change -> change.key().className(), TreeMap::new, Collectors.toList()))
+                .forEach((name, inClass) -> add(classes.get(name), inClass));
+    }
+
+    /** The changes as the class files have them, where a lambda is a method. */
+    public List<CodeChange> changes() {
+        return changes;
+    }
+
+    /** The edited methods by their keys, sorted by class. */
+    public Map<MethodKey, EditedMethod> methods() {
+        return Collections.unmodifiableMap(methods);
+    }
+
+    /** Maps the stable keys of the earlier side's methods to the edited methods that they have become. */
+    public Map<MethodKey, MethodKey> successors(Collection<MethodKey> earlier) {
+        Map<String, List<MethodKey>> byName = earlier.stream()
+                .collect(Collectors.groupingBy(old -> renames.of(old).qualifiedName()));
+        Map<MethodKey, MethodKey> successors = new HashMap<>();
+        methods.values()
+                .forEach(method -> predecessor(
+                                method, byName.getOrDefault(method.key().qualifiedName(), List.of()))
+                        .ifPresent(old -> successors.putIfAbsent(old, method.key())));
+        return successors;
+    }
+
+    /** The same overload, or else the only one that is gone, as after a change of parameters. */
+    private Optional<MethodKey> predecessor(EditedMethod method, List<MethodKey> namesakes) {
+        List<MethodKey> present = classes.get(method.change().key().className()).methods().stream()
+                .map(each -> SourceNames.stable(each.key()))
+                .toList();
+        List<MethodKey> gone = namesakes.stream()
+                .filter(old -> !present.contains(renames.of(old)))
+                .toList();
+        return namesakes.stream()
+                .filter(old -> renames.of(old).equals(method.key()))
+                .findFirst()
+                .or(() -> gone.stream().filter(old -> gone.size() == 1).findFirst());
+    }
+
+    private void add(CompiledClass type, List<CodeChange> inClass) {
+        LambdaOwners owners = new LambdaOwners(type.bytes());
+        Map<MethodKey, SortedSet<Integer>> newLines = newLines(type);
+        Map<String, Set<String>> kept = new HashMap<>();
+        type.parse()
+                .methods
+                .forEach(node -> kept.computeIfAbsent(owners.of(node.name, node.desc), any -> new HashSet<>())
+                        .addAll(KeptObjects.calleesIn(node)));
+        Map<String, List<MethodCode>> parts = type.methods().stream()
+                .collect(Collectors.groupingBy(
+                        each -> owners.of(each.key().name(), each.key().descriptor())));
+        for (CodeChange change : inClass) {
+            String owner = owners.of(change.key().name(), change.key().descriptor());
+            String[] names = owner.split("\\.", 2);
+            MethodKey key = new MethodKey(type.name(), names[0], names[1]);
+            SortedSet<Integer> lines = new TreeSet<>();
+            SortedSet<Integer> changed = new TreeSet<>();
+            for (MethodCode part : parts.get(owner)) {
+                part.lines().stream()
+                        .map(MethodCode.SourceLine::number)
+                        .filter(line -> line > 0)
+                        .forEach(lines::add);
+                changed.addAll(newLines.getOrDefault(part.key(), Collections.emptySortedSet()));
+            }
+            CodeChange.Kind kind = inClass.stream()
+                    .filter(each -> each.key().equals(key))
+                    .map(CodeChange::kind)
+                    .findFirst()
+                    .orElse(CodeChange.Kind.CHANGED);
+            CodeChange whole = new CodeChange(
+                    kind,
+                    key,
+                    change.sourceFile(),
+                    changed.isEmpty() ? change.line() : changed.first(),
+                    false,
+                    false,
+                    Optional.empty(),
+                    Optional.empty());
+            methods.putIfAbsent(
+                    SourceNames.stable(key),
+                    new EditedMethod(SourceNames.stable(key), whole, lines, changed, kept.get(owner)));
+        }
+    }
+
+    /** A line that has only moved to another method of the class is not new. */
+    private Map<MethodKey, SortedSet<Integer>> newLines(CompiledClass type) {
+        List<SavedMethod> before = saved.getOrDefault(SourceNames.stable(type.name()), List.of());
+        Set<String> known = before.stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        Set<String> present = type.methods().stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        List<String> old = before.stream()
+                .filter(each -> !present.contains(CodeDiff.identity(each)))
+                .flatMap(each -> each.lineTokens().stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+        Map<MethodKey, SortedSet<Integer>> lines = new HashMap<>();
+        for (MethodCode method : type.methods()) {
+            for (MethodCode.SourceLine line : method.lines()) {
+                if (!known.contains(CodeDiff.identity(method)) && !old.remove(line.token()) && line.number() > 0) {
+                    lines.computeIfAbsent(method.key(), any -> new TreeSet<>()).add(line.number());
+                }
+            }
+        }
+        return lines;
+    }
+}

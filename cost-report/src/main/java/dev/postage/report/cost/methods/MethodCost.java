@@ -1,0 +1,64 @@
+package dev.postage.report.cost.methods;
+
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a method cost in all its calls, with its callees and lambdas. Recursion counts once, and bytes are not counted.
+ *
+ * @param total has the {@link #ENTRIES} and the events of an {@link InclusiveCost} as extra metrics
+ * @param sites the same for each call that it makes; empty on the earlier side of a comparison
+ */
+public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
+    public static final MethodCost NONE = new MethodCost(Counts.ZERO, Map.of());
+
+    /** The label of {@link InclusiveCost#entries}. */
+    public static final String ENTRIES = "entries";
+
+    /** Converts what the agent recorded for a method, or for one call in it. */
+    public static MethodCost of(InclusiveCost raw) {
+        SortedMap<String, Long> extra = new TreeMap<>(raw.events());
+        extra.put(ENTRIES, raw.entries());
+        Counts counts = new Counts(raw.instructions(), raw.blocks(), 0, extra);
+        return SourceSite.in(raw.method().descriptor())
+                .map(site -> new MethodCost(Counts.ZERO, Map.of(site, counts)))
+                .orElseGet(() -> new MethodCost(counts, Map.of()));
+    }
+
+    /** The stable key of the method that such a record belongs to. */
+    public static MethodKey keyOf(InclusiveCost raw) {
+        String descriptor = raw.method().descriptor();
+        return SourceNames.stable(new MethodKey(
+                raw.method().className(),
+                raw.method().name(),
+                SourceSite.in(descriptor).isPresent() ? SourceSite.removeFrom(descriptor) : descriptor));
+    }
+
+    /** How often it was called. If only its lambdas ran, as those of a method that registers routes do, they count instead. */
+    public long calls() {
+        long direct = total.extra(ENTRIES) - total.extra(InclusiveCost.DEFERRED);
+        return direct > 0 ? direct : total.extra(ENTRIES);
+    }
+
+    /** The instructions that it spends in direct calls of methods with this one's name. The class may be a supertype. */
+    public long spentIn(MethodKey callee) {
+        String name = callee.name().equals("<init>") ? callee.qualifiedName() : "#" + callee.name();
+        return sites.keySet().stream()
+                .filter(site -> site.callee().endsWith(name))
+                .mapToLong(site -> sites.get(site).instructions())
+                .sum();
+    }
+
+    public MethodCost plus(MethodCost other) {
+        Map<SourceSite, Counts> all = new LinkedHashMap<>(sites);
+        other.sites.forEach((site, counts) -> all.merge(site, counts, Counts::plus));
+        return new MethodCost(total.plus(other.total), all);
+    }
+}

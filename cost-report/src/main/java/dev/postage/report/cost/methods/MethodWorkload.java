@@ -1,0 +1,39 @@
+package dev.postage.report.cost.methods;
+
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.Map;
+
+/**
+ * What the changed methods cost in the tests, or in one scenario. The keys are today's stable names.
+ *
+ * @param before on the earlier side, in the work that both sides did
+ * @param after on the later side, in that same work
+ * @param all on the later side, including new and edited tests
+ */
+public record MethodWorkload(
+        String name,
+        Map<MethodKey, MethodCost> before,
+        Map<MethodKey, MethodCost> after,
+        Map<MethodKey, MethodCost> all) {
+    /** The name of the ordinary tests, with the requests that they make. */
+    public static final String TESTS = "tests";
+
+    public MethodCost before(MethodKey method) {
+        return before.getOrDefault(method, MethodCost.NONE);
+    }
+
+    public MethodCost after(MethodKey method) {
+        return after.getOrDefault(method, MethodCost.NONE);
+    }
+
+    /** Whether the work that both sides did runs a method on either of them. */
+    public boolean compares(MethodKey method) {
+        return before(method).calls() + after(method).calls() > 0;
+    }
+
+    /** How much more a method costs in total. */
+    public Counts growth(MethodKey method) {
+        return after(method).total().minus(before(method).total());
+    }
+}

@@ -1,0 +1,83 @@
+package dev.postage.report.cost.waste;
+
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Applies the {@link WasteRule}s to the changed lines of one method. A call of the method takes the place of a message.
+ *
+ * @param growth how much more the method costs than before the change
+ */
+public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts growth) {
+    private static final MethodKey PATTERN = new MethodKey("java.util.regex.Pattern", "<init>", "");
+
+    /** Returns the waste, given the {@code argumentLines} of {@link WasteRule#findIn}. */
+    public List<Waste> find(BiFunction<MethodKey, Integer, Set<Integer>> argumentLines) {
+        List<OwnCall> calls = cost.sites().keySet().stream()
+                .sorted(Comparator.comparingInt(SourceSite::line).thenComparing(SourceSite::callee))
+                .map(this::call)
+                .toList();
+        List<OwnCall> dropping = calls.stream()
+                .filter(call -> !method.kept().contains(call.site().callee()))
+                .toList();
+        Function<WasteRule, Stream<Occurrence>> matches = rule -> rule == WasteRule.ROUTINE_EXCEPTION
+                ? caughtExceptions(calls)
+                : rule.occurrences(new WasteMatchers(
+                        rule == WasteRule.REBUILT_OBJECT ? dropping : calls,
+                        cost.total(),
+                        cost.calls(),
+                        argumentLines));
+        return Stream.of(WasteRule.values())
+                .flatMap(rule -> matches.apply(rule)
+                        .filter(each -> isNew(rule, each) && matters(rule, each))
+                        .map(each -> each.asWaste(rule, cost.calls(), "call")))
+                .toList();
+    }
+
+    /** Only totals are known below a call, and whether it compiled a pattern. */
+    private OwnCall call(SourceSite site) {
+        Counts counts = cost.sites().get(site);
+        MethodKey key = method.change().key();
+        OwnCall.Frame whole =
+                new OwnCall.Frame(counts.extra(InclusiveCost.PATTERNS) > 0 ? PATTERN : key, 1, counts, counts);
+        return new OwnCall(Optional.empty(), 0, key, site, counts.extra(MethodCost.ENTRIES), counts, List.of(whole));
+    }
+
+    /** Tests provoke errors on purpose, so only an exception that the method swallows in nearly every call counts. */
+    private Stream<Occurrence> caughtExceptions(List<OwnCall> calls) {
+        return calls.stream()
+                .filter(call -> call.inclusive().extra("exceptions.frames") > 0)
+                .map(call -> new Occurrence(
+                        call.place(),
+                        "throws and catches an exception",
+                        WasteMatchers.howToAvoid(call),
+                        call.inclusive().extra(InclusiveCost.THROWN)
+                                - cost.total().extra(InclusiveCost.THROWN),
+                        call.inclusive()))
+                .filter(each -> 10 * each.times() >= 9 * cost.calls());
+    }
+
+    /** A new loop may repeat an old line. */
+    private boolean isNew(WasteRule rule, Occurrence waste) {
+        return method.changedLines().contains(waste.place().line())
+                || (rule == WasteRule.CALL_IN_LOOP && 2 * growth.extra("sql.statements") >= waste.times());
+    }
+
+    /** Tests take rare branches often, so half of the calls suffice. System calls and exceptions cost more than their instructions. */
+    private boolean matters(WasteRule rule, Occurrence waste) {
+        boolean computes = rule == WasteRule.REBUILT_OBJECT || rule == WasteRule.UNUSED_LOG_MESSAGE;
+        return 2 * waste.times() >= cost.calls()
+                && (!computes || waste.cost().instructions() >= WasteRule.MIN_COST * waste.times());
+    }
+}

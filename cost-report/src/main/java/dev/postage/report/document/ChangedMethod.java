@@ -1,0 +1,124 @@
+package dev.postage.report.document;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
+import dev.postage.report.verdict.accept.Excess;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A new or changed method of the main code, with what it costs including its callees and lambdas.
+ *
+ * @param code its line is the changed one that costs most
+ * @param costs in the tests and in each scenario that ran it, starting with the one that matters most
+ * @param doubled the metric in which the first of those has doubled, which earns a notice
+ * @param fails whether that fails the comparison
+ * @param acceptance the decision on that failure
+ * @param lines its lines that have code
+ * @param advice the waste on its changed lines
+ * @param source the digest of its source file
+ */
+public record ChangedMethod(
+        ChangedCode code,
+        List<Compared> costs,
+        Optional<MetricId> doubled,
+        boolean fails,
+        Optional<Acceptance> acceptance,
+        List<Line> lines,
+        List<Remedy> advice,
+        Optional<String> source) {
+
+    /**
+     * Its cost in the tests or in a scenario.
+     *
+     * @param before empty if only new or edited tests ran it, so that there is nothing to compare
+     * @param moved whether it has doubled only by taking over work from the changed methods that call it
+     */
+    public record Compared(String in, Optional<Totals> before, Totals after, boolean moved) {
+        /** Whether it ran on both sides. */
+        public boolean ranTwice() {
+            return before.filter(old -> old.calls() > 0).isPresent() && after.calls() > 0;
+        }
+
+        /** How much its instructions have grown in total, in per cent; 0 unless it {@link #ranTwice}. */
+        public long percent() {
+            return ranTwice()
+                    ? Math.round(100.0
+                                    * after.instructions()
+                                    / Math.max(1, before.orElseThrow().instructions()))
+                            - 100
+                    : 0;
+        }
+    }
+
+    /** The sums over all its calls. */
+    public record Totals(@AtLeast(0) long calls, long instructions, long objects, long sqlStatements) {
+        public static Totals of(MethodCost cost) {
+            Counts total = cost.total();
+            return new Totals(cost.calls(), total.instructions(), total.blocks(), total.extra("sql.statements"));
+        }
+
+        /** The sum in one of its three metrics. */
+        public long in(MetricId metric) {
+            return metric == Metric.INSTRUCTIONS ? instructions : metric == Metric.BLOCKS ? objects : sqlStatements;
+        }
+    }
+
+    /**
+     * One line, with the sums of the calls that it made in the first of the method's costs.
+     *
+     * @param description the call that matters most; empty if it made none
+     * @param runs how often it made that call
+     */
+    public record Line(
+            @AtLeast(1) int line, boolean changed, String description, long runs, long instructions, long objects) {}
+
+    /** Advice on a line, in two sentences. */
+    public record Remedy(String rule, int line, String problem, String remedy) {}
+
+    /** Those of a report, the most important first; none unless it compares two commits. */
+    public static List<ChangedMethod> in(ReportDocument report) {
+        return report.upgrade().map(Upgrade::changedMethods).orElse(List.of());
+    }
+
+    /** Its name in a {@code Postage-Accept} line. */
+    public String cause() {
+        return AcceptLine.nameOf(code.className(), code.method());
+    }
+
+    /** The growth that fails, per call of the earlier side. */
+    Excess excess() {
+        MetricId metric = doubled.orElseThrow();
+        Totals before = costs.get(0).before().orElseThrow();
+        Amount now = new Amount(costs.get(0).after().in(metric), before.calls());
+        return new Excess(
+                cause(),
+                List.of(cause()),
+                new LimitCheck(
+                        Limit.defaultsFor(List.of(metric)).get(0),
+                        now,
+                        Optional.of(new Amount(before.in(metric), before.calls())),
+                        Optional.empty(),
+                        LimitCheck.Outcome.BROKEN));
+    }
+
+    /** A copy that fails only if it has a decision of its own, and that does not accept it. */
+    ChangedMethod decided(Optional<Acceptance> decision) {
+        return new ChangedMethod(
+                code,
+                costs,
+                doubled,
+                decision.filter(it -> !it.accepted()).isPresent(),
+                decision,
+                lines,
+                advice,
+                source);
+    }
+}

@@ -1,0 +1,157 @@
+package dev.postage.report.document.section.comparison;
+
+import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.ChangedMethodWords;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.accept.AcceptLine;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The table of what each changed method costs, with the notices and the advice on them. */
+public final class ChangedMethodSections {
+    private static final int ROWS_IN_TERMINAL = 4;
+    private static final int ROWS_IN_PAGE = 10;
+    private static final int MAX_NAMED = 3;
+    private static final Text NOTICE = Text.of("notice").in(Tone.WARNING);
+
+    private final ReportDocument report;
+    private final List<ChangedMethod> measured;
+
+    /** What the rest of the report says about a method, by its name in a {@code Postage-Accept} line. */
+    private final Map<String, Text> marks = new HashMap<>();
+
+    public ChangedMethodSections(ReportDocument report) {
+        this.report = report;
+        report.suites().stream()
+                .flatMap(suite -> suite.notices().stream())
+                .map(TestSuite.Cause::code)
+                .forEach(code -> marks.put(AcceptLine.nameOf(code.className(), code.method()), NOTICE));
+        new Account(report)
+                .acceptances()
+                .forEach(each -> marks.put(
+                        each.cause(),
+                        each.accepted()
+                                ? Text.of("accepted").in(Tone.WARNING)
+                                : Text.of("FAIL").in(Tone.BAD)));
+        measured = ChangedMethod.in(report).stream()
+                .filter(method -> !method.costs().isEmpty())
+                .sorted(Comparator.comparing(
+                                (ChangedMethod method) -> mark(method).tone() != Tone.BAD)
+                        .thenComparing(method -> mark(method).equals(Text.EMPTY)))
+                .toList();
+    }
+
+    /** A page opens with the table. In a terminal, a failure comes first. */
+    public List<Section> sections(boolean page) {
+        int most = page ? ROWS_IN_PAGE : ROWS_IN_TERMINAL;
+        Content brief = new Content();
+        if (!measured.isEmpty()) {
+            brief.add(table(measured.stream().limit(most).toList(), 1));
+        }
+        if (measured.size() > most) {
+            brief.paragraph(Content.andMore(measured.size() - most, Content.CHANGED_METHOD));
+        }
+        List<Text> sentences = measured.stream().flatMap(this::sentences).toList();
+        brief.items(sentences.stream().limit(most).toList());
+        if (sentences.size() > most) {
+            brief.paragraph(Content.andMore(sentences.size() - most, "finding"));
+        }
+        brief.items(Tone.WARNING, unmeasured());
+        Content rest = new Content();
+        if (measured.size() > most
+                || measured.stream().anyMatch(method -> method.costs().size() > 1)) {
+            rest.add(table(measured, Integer.MAX_VALUE));
+        }
+        rest.items(sentences.stream().skip(most).toList());
+        boolean opens = page || report.exitCode() == 0 || measured.stream().anyMatch(ChangedMethod::fails);
+        return List.of(
+                brief.toUntitledSection("What the changed methods cost", opens ? Prominence.OPENING : Prominence.LEAD),
+                rest.toSection("All changed methods", Tone.STRONG, Prominence.DETAIL));
+    }
+
+    private Table table(List<ChangedMethod> methods, int costsOfEach) {
+        boolean inTests = methods.stream()
+                .flatMap(method -> method.costs().stream().limit(costsOfEach))
+                .allMatch(cost -> cost.in().equals(MethodWorkload.TESTS));
+        Table table = Table.light().listing(Content.CHANGED_METHOD);
+        table.header()
+                .text(Content.CHANGED_METHOD, "in")
+                .numbers("calls", "instructions/call", "objects/call", "SQL/call", "total")
+                .text("");
+        for (ChangedMethod method : methods) {
+            method.costs().stream()
+                    .limit(costsOfEach)
+                    .forEach(cost -> table.row()
+                            .add(Cell.code(new ChangedMethodWords(method).name()))
+                            .text(inTests ? "" : cost.in())
+                            .numbers(
+                                    ChangedMethodWords.bothSides(cost, side -> Numbers.whole(side.calls())),
+                                    perCall(cost, ChangedMethod.Totals::instructions),
+                                    perCall(cost, ChangedMethod.Totals::objects),
+                                    perCall(cost, ChangedMethod.Totals::sqlStatements)
+                                            .replaceFirst("^0$", ""))
+                            .add(Cell.number(ChangedMethodWords.change(cost))
+                                    .in(cost.percent() < 0 ? Tone.IMPROVED : Tone.PLAIN))
+                            .add(Cell.text(cost.moved() ? Text.of("moved") : mark(method))));
+        }
+        return table.withoutEmptyColumns();
+    }
+
+    private static String perCall(ChangedMethod.Compared cost, ToLongFunction<ChangedMethod.Totals> metric) {
+        return ChangedMethodWords.bothSides(
+                cost, side -> ChangedMethodWords.perCall(metric.applyAsLong(side), side.calls()));
+    }
+
+    private Text mark(ChangedMethod method) {
+        return marks.getOrDefault(method.cause(), method.doubled().isPresent() ? NOTICE : Text.EMPTY);
+    }
+
+    /** A method that is the cause of a failure or another notice gets no second sentence. */
+    private Stream<Text> sentences(ChangedMethod method) {
+        ChangedMethodWords words = new ChangedMethodWords(method);
+        Stream<Text> doubling = words
+                .doubling()
+                .filter(any -> method.fails() || !marks.containsKey(method.cause()))
+                .map(Text.code(words.name())::then)
+                .stream();
+        return Stream.concat(
+                doubling,
+                method.advice().stream()
+                        .map(advice -> Text.code(method.code().file().orElse("") + ":" + advice.line())
+                                .then(": " + advice.problem() + " " + advice.remedy())));
+    }
+
+    /** The note on unchecked methods names most of those that have no cost. */
+    private List<String> unmeasured() {
+        Set<String> named = new Account(report)
+                .uncheckedMethods().stream()
+                        .map(code -> AcceptLine.nameOf(code.className(), code.method()))
+                        .collect(Collectors.toSet());
+        List<String> names = ChangedMethod.in(report).stream()
+                .filter(method -> method.costs().isEmpty() && !named.contains(method.cause()))
+                .map(method -> new ChangedMethodWords(method).name())
+                .toList();
+        return names.isEmpty()
+                ? List.of()
+                : List.of("Changed, but without a measured cost: "
+                        + PlainText.abridged(names, "; ", MAX_NAMED, "method") + ".");
+    }
+}

@@ -1,0 +1,87 @@
+package dev.postage.report.verdict.account;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the changed methods that cost twice as much as before, however little their tests or messages grew. */
+public record DoublingRule(MethodWorkload work) {
+    /** What a call must add. One more check doubles a getter, but a loop with a call in it passes this floor. */
+    public static final long MIN_INSTRUCTIONS = 50;
+
+    public static final long MIN_OBJECTS = 4;
+
+    private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow();
+
+    /** The metric in which a method has doubled; empty if it has not, or if another changed method explains that. */
+    public Optional<MetricId> doubled(MethodKey method) {
+        return metricOf(method).filter(metric -> !tookOverWork(method, metric) && !isDueToCallee(method, metric));
+    }
+
+    /** Whether a method has doubled only by taking over work from the changed methods that call it. */
+    public boolean isMoved(MethodKey method) {
+        return metricOf(method).filter(metric -> tookOverWork(method, metric)).isPresent();
+    }
+
+    private Optional<MetricId> metricOf(MethodKey method) {
+        return doubles(method, SQL, 1)
+                .or(() -> doubles(method, Metric.INSTRUCTIONS, MIN_INSTRUCTIONS))
+                // objects that save instructions are a trade, such as an index
+                .or(() -> doubles(method, Metric.BLOCKS, MIN_OBJECTS)
+                        .filter(any -> work.growth(method).instructions() > 0));
+    }
+
+    /** The total decides, unless the method is merely called more often. */
+    private Optional<MetricId> doubles(MethodKey method, MetricId metric, long floor) {
+        MethodCost before = work.before(method);
+        MethodCost after = work.after(method);
+        long old = metric.of(before.total());
+        long now = metric.of(after.total());
+        double atOldPrice = (double) old / before.calls() * after.calls();
+        return Optional.of(metric)
+                .filter(any -> before.calls() > 0
+                        && now - old >= Math.max(old, floor * before.calls())
+                        && Math.abs(now - atOldPrice) > atOldPrice / 10);
+    }
+
+    /** Whether changed methods make nearly all of its calls, and show less than half of its growth. */
+    private boolean tookOverWork(MethodKey method, MetricId metric) {
+        List<MethodKey> callers = others(method)
+                .filter(other -> work.after(other).spentIn(method) > 0)
+                .toList();
+        long inCallers = callers.stream()
+                .mapToLong(caller -> work.after(caller).spentIn(method))
+                .sum();
+        long visible =
+                callers.stream().mapToLong(caller -> growth(caller, metric)).sum();
+        return isMostOf(inCallers, work.after(method).total().instructions()) && 2 * visible < growth(method, metric);
+    }
+
+    /** Whether a changed method that it calls has doubled too, and accounts for nearly all of its growth. */
+    private boolean isDueToCallee(MethodKey method, MetricId metric) {
+        long added = work.growth(method).instructions();
+        return others(method)
+                .anyMatch(callee -> work.after(method).spentIn(callee) > Math.max(0, added * 4 / 5)
+                        && work.after(callee).spentIn(method) == 0
+                        && metricOf(callee).isPresent()
+                        && !tookOverWork(callee, metric)
+                        && isMostOf(growth(callee, metric), growth(method, metric)));
+    }
+
+    private Stream<MethodKey> others(MethodKey method) {
+        return work.before().keySet().stream().filter(other -> !other.equals(method));
+    }
+
+    private long growth(MethodKey method, MetricId metric) {
+        return metric.of(work.growth(method));
+    }
+
+    private static boolean isMostOf(long part, long whole) {
+        return part >= whole * 4 / 5;
+    }
+}

@@ -1,0 +1,193 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.postage.report.compare.CommitMessages;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.ChangedMethod.Totals;
+import dev.postage.report.document.ReportDocument;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Compares two commits of a Maven project whose test does so much other work that no limit of it breaks. */
+@Tag("ci")
+final class CompareMethodsIT {
+    private static final String POM = """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version>
+              <properties>
+                <maven.compiler.source>11</maven.compiler.source><maven.compiler.target>11</maven.compiler.target>
+              </properties>
+              <dependencies>
+                <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency>
+              </dependencies>
+            </project>
+            """;
+
+    /** Each edit is written as {@code [[old|new]]}. A call of {@code spin(n)} takes 4 n + 4 instructions. */
+    private static final String CART = """
+            package app;
+            public class Cart {
+                static Object kept;
+                static void spin(int n) { while (n-- > 0) {} }
+                static void grows() { spin([[10|100]]); }
+                static void shrinks() { spin([[100|10]]); }
+                static void shrinks(int overload) { spin(overload); }
+                static void tiny() { spin([[0|5]]); }
+                static void recurses(int n) { if (n > 0) recurses(n - 1); else spin([[1|2]]); }
+                static void wraps() { Runnable work = () -> spin([[1|2]]); work.run(); }
+                static class Table { static { spin(9_000); } static void use() {} }
+                static void loads() { [[|Table.use(); added();]] }
+                [[|static void added() { kept = new Object[] {new Object()}; }]]
+                static void outer() { [[spin(100);|]] inner([[|0]]); }
+                static void inner([[|int unused]]) { spin([[1|101]]); }
+                static void idle() { spin([[1|2]]); }
+                static final RuntimeException REFUSAL = new RuntimeException();
+                static class Base { Base(int n) { throw REFUSAL; } }
+                static class Refused extends Base { Refused() { super([[1|2]]); } }
+                static void wastes(java.io.OutputStream out) throws Exception {
+                    "old".matches("[a-z]+");
+                    [[|"new".matches("<b>[0-9]+");]]
+                    [[|try { Integer.parseInt("x"); } catch (NumberFormatException e) { spin(0); }]]
+                    [[|for (int i = 0; i < 9; i++) out.write(i);]]
+                    [[|java.util.logging.Logger.getGlobal().fine(String.format("%d", 1));]]
+                    [[|kept = new java.text.SimpleDateFormat("y"); "a,b".split(",");]]
+                    [[|"meant".matches("[A-Z]+"); // postage:ignore]]
+                }
+            }
+            """;
+
+    private static final String TEST = """
+            Cart.grows(); Cart.grows(); Cart.shrinks(); Cart.shrinks(7); Cart.tiny(); Cart.wraps(); Cart.loads();
+            Cart.outer();
+            Thread other = new Thread(() -> Cart.recurses(3)); other.start(); other.join();
+            for (int i = 0; i < 2; i++) try { new Cart.Refused(); } catch (RuntimeException expected) {}
+            for (int i = 0; i < 100_000; i++) Cart.kept = new int[4];
+            """;
+
+    @TempDir
+    private static Path folder;
+
+    private static ShopProject shop;
+    private static String screen;
+    private static List<ChangedMethod> methods;
+
+    @BeforeAll
+    static void compare() throws Exception {
+        shop = new ShopProject(folder);
+        shop.write("app/pom.xml", POM);
+        writeCart("$1");
+        shop.test("app", "test", "CartTest", TEST);
+        shop.test("app", "test", "EditedTest", "Cart.grows();");
+        shop.commit();
+        writeCart("$2");
+        shop.test("app", "test", "EditedTest", "Cart.grows(); Cart.grows();");
+        shop.test("app", "test", "NewTest", "Cart.grows(); Cart.wastes(new java.io.FileOutputStream(\"target/out\"));");
+        screen = shop.compareIn("app", "--json", "../../r.json", "--markdown", "../../r.md", "-o", "../../r.html")
+                .ends(0)
+                .out();
+        methods = ChangedMethod.in(ReportDocument.read(Files.readString(folder.resolve("r.json"))));
+    }
+
+    private static void writeCart(String side) throws IOException {
+        shop.write("app/src/main/java/app/Cart.java", CART.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "grows, 2, 94, 814",
+        "shrinks, 1, 407, 47",
+        "tiny, 1, 7, 27",
+        "recurses, 1, 37, 41",
+        // 8 of these are in the method handles that return the lambda
+        "wraps, 1, 26, 30",
+        "inner, 1, 11, 411",
+        "<init>, 2, 16, 16"
+    })
+    void totalsEachMethodWithItsCalleesInTheUneditedTests(String name, long calls, long before, long after) {
+        assertThat(method(name).costs())
+                .containsExactly(new ChangedMethod.Compared(
+                        "tests",
+                        Optional.of(new Totals(calls, before, 0, 0)),
+                        new Totals(calls, after, 0, 0),
+                        name.equals("inner")));
+    }
+
+    @Test
+    void includesNewCalleesButNoOneTimeWork() {
+        assertThat(method("added").costs().get(0).after()).isEqualTo(new Totals(1, 11, 2, 0));
+        assertThat(method("loads").costs().get(0).after()).isEqualTo(new Totals(1, 15, 2, 0));
+    }
+
+    @Test
+    void noticesDoublingButNotInATinyMethodOrInMovedWork() {
+        assertThat(methods).filteredOn(each -> each.doubled().isPresent()).containsExactly(method("grows"));
+        assertThat(screen.lines().limit(2))
+                .last()
+                .asString()
+                .matches("Cart.grows\\(Cart.java:5\\) +2 +47 -> 407 .* 8.7 times +notice");
+    }
+
+    @Test
+    void namesWhatNothingRan() {
+        assertThat(method("idle").costs()).isEmpty();
+        assertThat(screen).contains("Cart.idle");
+    }
+
+    @Test
+    void advisesOnChangedLinesEvenIfOnlyANewTestRunsThem() {
+        assertThat(method("wastes").costs().get(0).before()).isEmpty();
+        assertThat(method("wastes").advice())
+                .extracting(ChangedMethod.Remedy::line, ChangedMethod.Remedy::rule)
+                .containsExactlyInAnyOrder(
+                        tuple(22, "rebuilt-object"),
+                        tuple(23, "routine-exception"),
+                        tuple(24, "unbuffered-io"),
+                        tuple(25, "unused-log-message"));
+    }
+
+    @Test
+    void opensTheCommentWithTheTableAndShowsTheSourceInThePage() throws IOException {
+        assertThat(Files.readAllLines(folder.resolve("r.md")).subList(0, 7))
+                .anyMatch(line -> line.contains("Cart.grows"));
+        assertThat(Files.readString(folder.resolve("r.html")))
+                .contains("grows()", "&lt;b&gt;[0-9]")
+                .doesNotContain("<b>[0-9]");
+    }
+
+    @Test
+    void failsOnlyIfStrictAndCanBeAccepted() throws Exception {
+        String line = "Postage-Accept: app.Cart#grows +850%";
+        assertThat(shop.compareIn("app", "--strict", "--no-advice", "Cart#wastes", "--json", "../../strict.json")
+                        .ends(3)
+                        .out())
+                .contains(line)
+                .doesNotContain("Pattern");
+        ReportDocument failed = ReportDocument.read(Files.readString(folder.resolve("strict.json")));
+        assertThat(CommitMessages.of(Map.of("abc", line)).applyTo(failed).exitCode())
+                .isZero();
+        assertThat(CommitMessages.of(Map.of("abc", line.replace("850", "700")))
+                        .applyTo(failed)
+                        .exitCode())
+                .isEqualTo(3);
+    }
+
+    private static ChangedMethod method(String name) {
+        return methods.stream()
+                .filter(each -> each.code().method().equals(Optional.of(name)))
+                .findFirst()
+                .orElseThrow();
+    }
+}
