@@ -189,6 +189,7 @@ final class AgentInstaller {
                 || options.expected() > 0
                 || (!options.deliveries().isEmpty() && !options.requestThreads());
         PostageJdkHooks.enlargesDefaultStack = options.apart() && !options.pinned() && !setsStackSize();
+        PostageJdkHooks.notesFiles = options.apart() && !options.pinned();
         PostageJdkHooks.sortsMethods = options.pinned();
         PostageThreads.use(new AgentHooks(
                 instrumentation,
@@ -196,6 +197,7 @@ final class AgentInstaller {
                 marks,
                 memory,
                 points,
+                origins.resources,
                 transformer,
                 coverage,
                 new RuntimeTypeRegistry(registry),

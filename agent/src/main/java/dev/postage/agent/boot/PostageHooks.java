@@ -89,6 +89,9 @@ public abstract class PostageHooks {
      */
     protected abstract void contact(int event, Object subject, int number);
 
+    /** Notes a file: a {@code String}, a {@code Path}, or a {@code ZipEntry} whose opener is its {@code ZipFile}. */
+    protected abstract void opens(Object opener, Object file);
+
     /** See {@link PostageDeliveries#beginMeasurement}. */
     protected abstract void beginMeasurement(String options);
 

@@ -17,6 +17,9 @@ public final class PostageJdkHooks {
     /** Whether threads that ask for no stack size get a larger one too; to be set before counting begins. */
     public static boolean enlargesDefaultStack;
 
+    /** Whether the files that the program opens are noted; to be set before counting begins. */
+    public static boolean notesFiles;
+
     private PostageJdkHooks() {}
 
     /**
@@ -44,6 +47,19 @@ public final class PostageJdkHooks {
         PostageThread state = PostageThreads.mute();
         try {
             PostageThreads.hooks.sortMethods(methods);
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
+    /** Notes a file that is about to be opened, if {@link #notesFiles} is set. See {@link PostageHooks#opens}. */
+    public static void opens(Object opener, Object file) {
+        if (!notesFiles || PostageThreads.hooks == null) {
+            return;
+        }
+        PostageThread state = PostageThreads.mute();
+        try {
+            PostageThreads.hooks.opens(opener, file);
         } finally {
             PostageThreads.unmute(state);
         }

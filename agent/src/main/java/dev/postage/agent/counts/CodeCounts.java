@@ -9,13 +9,25 @@ import java.util.Optional;
  * @param classFiles the project's classes that were loaded, each with all classes nested in its top-level class
  * @param units the project's methods and the libraries that a test or listener ran
  * @param points one element for each of {@link RawCounts#points()}, in the same order
+ * @param resources the project's main resources; empty if they were not recorded
  */
-public record CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Point> points) {
+public record CodeCounts(
+        List<ClassFile> classFiles, List<Unit> units, List<Point> points, Optional<List<OwnResource>> resources) {
 
     public CodeCounts {
         classFiles = List.copyOf(classFiles);
         units = List.copyOf(units);
         points = List.copyOf(points);
+    }
+
+    /** Code whose resources are unknown. */
+    public CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Point> points) {
+        this(classFiles, units, points, Optional.empty());
+    }
+
+    /** The same code with these resources. */
+    public CodeCounts withResources(Optional<List<OwnResource>> found) {
+        return new CodeCounts(classFiles, units, points, found);
     }
 
     /**

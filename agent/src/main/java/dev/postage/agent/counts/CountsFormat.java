@@ -54,6 +54,8 @@ package dev.postage.agent.counts;
  *                      18; left out if all are 0
  *   21    one-time     for each point of block 9: the one-time work of block 18 with all its metrics, as two costs of block 19; then the
  *                      same for its details in block 20, if it has any. Comes after those blocks; left out if block 12 or 18 is
+ *   22    resources    count, then count x (name text, 0 if it was not read or else its digest plus 1). Comes after
+ *                      all other blocks that add to block 18; left out if resources were not recorded
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -105,9 +107,10 @@ final class CountsFormat {
     static final int SERVICE = 19;
     static final int HANDED_OVER = 20;
     static final int ONE_TIME = 21;
+    static final int RESOURCES = 22;
 
     /** Raise it with each new type of block; the property tests then demand files that have one. */
-    static final int LAST_TYPE = ONE_TIME;
+    static final int LAST_TYPE = RESOURCES;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

@@ -86,6 +86,10 @@ public final class CountsWriter {
                 OneTimeBlock.write(counts.code().get(), payload);
                 file.block(CountsFormat.ONE_TIME);
             }
+            if (counts.code().get().resources().isPresent()) {
+                OwnResource.write(counts.code().get().resources().get(), payload);
+                file.block(CountsFormat.RESOURCES);
+            }
         }
     }
 

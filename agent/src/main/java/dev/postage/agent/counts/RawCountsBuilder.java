@@ -55,6 +55,8 @@ final class RawCountsBuilder {
                         code,
                         CodeBlock.read(payload, present(points, "points", start).size()),
                         start);
+            case CountsFormat.RESOURCES ->
+                code = Optional.of(present(code, "code", start).withResources(Optional.of(OwnResource.read(payload))));
             case CountsFormat.SERVICE -> service = once(service, service(payload), start);
             case CountsFormat.HANDED_OVER ->
                 code = Optional.of(HandedOverBlock.read(

@@ -6,6 +6,7 @@ import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageWaits;
 import dev.postage.agent.collect.InvocationCosts;
 import dev.postage.agent.collect.classes.CoverageLog;
+import dev.postage.agent.collect.classes.OwnResources;
 import dev.postage.agent.collect.process.AllocatedBytes;
 import dev.postage.agent.collect.process.HeapReserve;
 import dev.postage.agent.collect.rows.ArgumentDigest;
@@ -43,6 +44,7 @@ public final class AgentHooks extends PostageHooks {
     private final StatementRegistry statements;
     private final ClassLoader platform = ClassLoader.getPlatformClassLoader();
     private final Optional<ContactTracker> contacts;
+    private final OwnResources resources;
     private final SharedJvm shared;
     private final Thread main = Thread.currentThread();
     private final HeapReserve exitReserve = new HeapReserve();
@@ -55,6 +57,7 @@ public final class AgentHooks extends PostageHooks {
             SnapshotRecorder marks,
             LiveMemoryRecorder memory,
             InvocationCosts points,
+            OwnResources resources,
             CountingTransformer transformer,
             CoverageLog coverage,
             RuntimeTypeRegistry types,
@@ -66,6 +69,7 @@ public final class AgentHooks extends PostageHooks {
         this.marks = marks;
         this.memory = memory;
         this.points = points;
+        this.resources = resources;
         this.transformer = transformer;
         this.coverage = coverage;
         this.types = types;
@@ -219,6 +223,11 @@ public final class AgentHooks extends PostageHooks {
         } catch (RuntimeException e) {
             coverage.failed("(contacts with the outside world)", "they could not be tracked: " + e);
         }
+    }
+
+    @Override
+    protected void opens(Object opener, Object file) {
+        resources.opens(opener, file);
     }
 
     @Override

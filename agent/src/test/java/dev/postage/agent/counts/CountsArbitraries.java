@@ -127,7 +127,14 @@ final class CountsArbitraries {
                                 .as(CodeCounts.Point::with)
                                 .list()
                                 .ofSize(points))
-                .as(CodeCounts::new);
+                .as(CodeCounts::new)
+                .flatMap(code -> Combinators.combine(
+                                text(), Arbitraries.integers().between(OwnResource.UNREAD, OwnResource.MAX_DIGEST))
+                        .as(OwnResource::new)
+                        .list()
+                        .ofMaxSize(3)
+                        .optional()
+                        .map(code::withResources));
     }
 
     private static Arbitrary<PointCounts> point(int metrics) {

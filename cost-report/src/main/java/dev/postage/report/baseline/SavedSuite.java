@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.TestData;
 import dev.postage.report.cost.suite.OutsideWork;
@@ -297,5 +298,18 @@ public record SavedSuite(
 
     static String key(String name, String descriptor, Phase phase) {
         return name + descriptor + (phase == Phase.COLD ? " first" : " later");
+    }
+
+    /** The main resources that have changed since, as in {@code MainResources.changesSince}. */
+    public List<CodeChange> changedResources(SuiteCost suite) {
+        return suite.code().files().resources().changesSince(code.inventory().resources(), hasItsModulesIn(suite));
+    }
+
+    /** Whether few rows are absent, or only those of classes that the run has loaded. */
+    boolean hasItsModulesIn(SuiteCost suite) {
+        return isMostlyIn(suite)
+                || absentFrom(suite).stream()
+                        .allMatch(row -> suite.code().files().loaded().stream()
+                                .anyMatch(type -> row.startsWith(type.name() + ".")));
     }
 }

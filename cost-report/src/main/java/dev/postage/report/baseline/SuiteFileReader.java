@@ -25,6 +25,7 @@ final class SuiteFileReader {
     private final Set<String> duplicates = new HashSet<>();
     private SuiteFormat format = SuiteFormat.of(4);
     private boolean complete;
+    private boolean resourcesListed;
     private boolean strict = true;
 
     /** The same file in version 4, without what has been read here. A file of an earlier version stays as it is. */
@@ -33,8 +34,12 @@ final class SuiteFileReader {
         if (!lines.isEmpty() && lines.get(0).text().matches("baseline-version [1-4]|postage tests 1")) {
             return file;
         }
-        boolean fifth = !lines.isEmpty() && lines.get(0).text().equals("baseline-version 5");
-        format = fifth ? SuiteFormat.of(5) : SuiteFormat.CURRENT;
+        String first = lines.isEmpty() ? "" : lines.get(0).text();
+        format = switch (first) {
+            case "baseline-version 5" -> SuiteFormat.of(5);
+            case "baseline-version 6" -> SuiteFormat.of(6);
+            default -> SuiteFormat.CURRENT;
+        };
         Header.read(lines, "baseline-version " + format.version());
         int shared = lines.stream().map(Line::text).toList().indexOf(BaselineWriter.SHARED);
         if (shared < 0) {
@@ -52,6 +57,8 @@ final class SuiteFileReader {
             case "scenario" -> addEntry(line);
             case "inventory" -> complete = line.text().equals(SuiteFileWriter.COMPLETE);
             case SuiteLines.CODE, SuiteLines.UNLOADED -> more.readMethod(line);
+            case "resources" -> resourcesListed = line.text().equals(SuiteFileWriter.LISTED);
+            case SuiteLines.RESOURCE -> more.readResource(line);
             case SuiteLines.OUTSIDE -> outside.add(SuiteLines.outside(line));
             case Drift.KIND -> drift.add(line);
             default -> readGate(line);
@@ -106,7 +113,7 @@ final class SuiteFileReader {
         return new SavedSuite(
                 file,
                 more.details(),
-                more.code(complete),
+                more.code(complete, resourcesListed),
                 Drift.read(drift),
                 strict,
                 format,

@@ -1,6 +1,7 @@
 package dev.postage.report.baseline;
 
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.MainResources;
 import dev.postage.report.cost.code.SavedMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +16,15 @@ import java.util.stream.Collectors;
  * Writes the current version of a suite's baseline, which is laid out for merging:
  *
  * <pre>
- * baseline-version 6
+ * baseline-version 7
  * columns instructions blocks bytes
  * gate default|strict
  * [inventory complete]
+ * [resources listed]
  * [outside ...]
  *
  * code|unloaded CLASS METHOD ...
+ * resource NAME ...
  * drift CLASS.METHOD ...
  * scenario NAME | messages NUMBER | steady COUNTS | ...
  *
@@ -36,6 +39,7 @@ import java.util.stream.Collectors;
 final class SuiteFileWriter {
 
     static final String COMPLETE = "inventory complete";
+    static final String LISTED = "resources listed";
     static final String STRICT = "gate strict";
     static final String DEFAULT = "gate default";
     static final String SEPARATOR = " | ";
@@ -50,6 +54,8 @@ final class SuiteFileWriter {
         SuiteFileWriter file = new SuiteFileWriter();
         file.addCode(SuiteLines.CODE, suite.code().classes());
         file.addCode(SuiteLines.UNLOADED, suite.code().inventory().unloaded());
+        MainResources resources = suite.code().inventory().resources();
+        resources.digests().forEach((name, digests) -> file.add("/" + name, SuiteLines.format(name, digests)));
         suite.drift()
                 .byMethod()
                 .keySet()
@@ -65,6 +71,7 @@ final class SuiteFileWriter {
                 + Header.text("baseline-version " + suite.format().version())
                 + (suite.strict() ? STRICT : DEFAULT) + "\n"
                 + (suite.code().inventory().complete() ? COMPLETE + "\n" : "")
+                + (resources.listed() ? LISTED + "\n" : "")
                 + suite.outside().map(SuiteLines::format).orElse("")
                 + file.paragraphs.values().stream()
                         .map(lines -> "\n" + String.join("\n", lines) + "\n")

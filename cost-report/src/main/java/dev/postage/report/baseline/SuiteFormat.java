@@ -21,7 +21,7 @@ public record SuiteFormat(
         boolean followsTests,
         boolean waivesOutliers,
         boolean requiresCheckedRows) {
-    static final SuiteFormat CURRENT = of(6);
+    static final SuiteFormat CURRENT = of(7);
 
     static SuiteFormat of(int version) {
         boolean since5 = version >= 5;

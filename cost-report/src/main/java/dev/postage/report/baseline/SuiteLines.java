@@ -5,6 +5,8 @@ import static dev.postage.report.baseline.syntax.Escapes.escape;
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.code.Inventory;
+import dev.postage.report.cost.code.MainResources;
+import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.SavedMethod;
 import dev.postage.report.cost.suite.OutsideWork;
@@ -18,7 +20,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +38,8 @@ import java.util.stream.Stream;
  *   data DIGEST
  * unloaded CLASS METHOD[/OVERLOAD] DIGEST
  * code CLASS METHOD[/OVERLOAD] DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
+ * code JAR &lt;jar&gt; DIGEST [INSTRUCTIONS 0 0]
+ * resource NAME [DIGEST]...
  * </pre>
  *
  * <p>The numbers are totals of all runs, except for those of the cheapest request. In version 4, {@code code CLASS} is a heading above its
@@ -46,11 +52,13 @@ final class SuiteLines {
     static final String OUTSIDE = "outside";
     static final String CODE = "code";
     static final String UNLOADED = "unloaded";
+    static final String RESOURCE = "resource";
     private static final String DATA = "data";
 
     private final Map<String, SavedSuite.Details> details = new HashMap<>();
     private final SortedMap<String, List<SavedMethod>> classes = new TreeMap<>();
     private final SortedMap<String, List<SavedMethod>> unloaded = new TreeMap<>();
+    private final SortedMap<String, SortedSet<String>> resources = new TreeMap<>();
     private Optional<String> scenario = Optional.empty();
     private Optional<List<SavedMethod>> methods = Optional.empty();
 
@@ -84,6 +92,11 @@ final class SuiteLines {
                 + method.cost().map(cost -> " " + format(cost)).orElse("");
     }
 
+    /** The line of a resource. */
+    static String format(String resource, SortedSet<String> digests) {
+        return (RESOURCE + " " + escape(resource) + " " + String.join(" ", digests)).strip();
+    }
+
     private static String format(Counts counts) {
         return counts.instructions() + " " + counts.blocks() + " " + counts.bytes();
     }
@@ -100,6 +113,15 @@ final class SuiteLines {
                 new OutsideWork(fields.number(0), fields.number(1), counts(fields), counts(fields), Counts.ZERO);
         fields.end();
         return work;
+    }
+
+    void readResource(Line line) {
+        Fields fields = line.fields();
+        fields.word();
+        SortedSet<String> digests = resources.computeIfAbsent(fields.name(), name -> new TreeSet<>());
+        while (fields.hasNext()) {
+            digests.add(fields.word());
+        }
     }
 
     /** Reads the line of a method. */
@@ -183,7 +205,7 @@ final class SuiteLines {
         if (digest.length() != 8) {
             throw fields.line().damaged(Line.quote(digest) + " is not a digest of eight characters");
         }
-        String lines = fields.hasNext() ? fields.word() : "";
+        String lines = fields.hasNext() && !name.equals(MethodCode.LIBRARY) ? fields.word() : "";
         String calls = lines.isEmpty() ? "" : fields.name();
         Optional<Counts> cost = fields.hasNext() ? Optional.of(counts(fields)) : Optional.empty();
         fields.end();
@@ -199,7 +221,7 @@ final class SuiteLines {
         return details;
     }
 
-    SavedCode code(boolean complete) {
-        return new SavedCode(classes, new Inventory(unloaded, complete));
+    SavedCode code(boolean complete, boolean resourcesListed) {
+        return new SavedCode(classes, new Inventory(unloaded, complete, new MainResources(resources, resourcesListed)));
     }
 }

@@ -4,6 +4,7 @@ import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.Spread;
+import dev.postage.report.cost.code.MainResources;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.TestData;
@@ -54,7 +55,13 @@ final class SuiteUpdate {
         dropObsolete(loaded);
         boolean allRan = earlier.absentFrom(suite).stream()
                 .noneMatch(entry -> entries.containsKey(entry) && details.containsKey(entry));
-        SavedCode code = code(loaded, allRan).completedBy(suite.code(), earlier.code(), allRan);
+        MainResources resources = earlier.code()
+                .inventory()
+                .resources()
+                .updatedBy(suite.code().files().resources(), allRan || earlier.hasItsModulesIn(suite));
+        SavedCode code = code(loaded, allRan)
+                .completedBy(suite.code(), earlier.code(), allRan)
+                .with(resources);
         suite.tests().stream().filter(test -> !test.row().unfinished()).forEach(this::renew);
         Set<String> current = entries.entrySet().stream()
                 .map(entry -> Drift.digest(entry.getKey(), entry.getValue()))

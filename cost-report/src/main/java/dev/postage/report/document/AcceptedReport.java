@@ -1,7 +1,7 @@
 package dev.postage.report.document;
 
+import dev.postage.report.cost.code.JarFamily;
 import dev.postage.report.verdict.LargeGrowth;
-import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.accept.AcceptLine;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Shows the growth in a report to an {@link Acceptor}, and writes its decisions into a copy of the report. */
@@ -28,7 +29,21 @@ public final class AcceptedReport {
         Stream<Map<Record, Excess>> growth = Stream.concat(
                 report.measured().stream().map(AcceptedReport::growthOf),
                 report.suites().stream().map(AcceptedReport::growthOf));
-        this.acceptor = new Acceptor(growth.flatMap(each -> each.values().stream()), lines);
+        this.acceptor = new Acceptor(growth.flatMap(each -> each.values().stream()), lines, upgrades(report));
+    }
+
+    /** A family of jars is one upgrade. If the build names only one that has changed, it has brought all the others. */
+    private static UnaryOperator<String> upgrades(ReportDocument report) {
+        Map<String, Boolean> named = new HashMap<>();
+        report.upgrade().stream()
+                .flatMap(upgrade -> upgrade.jars().stream())
+                .forEach(jar -> jar.after()
+                        .ifPresent(version -> named.merge(
+                                JarFamily.of(jar.artifact() + "-" + version + ".jar"),
+                                jar.named(),
+                                Boolean::logicalOr)));
+        List<String> direct = named.keySet().stream().filter(named::get).toList();
+        return name -> direct.size() == 1 && named.containsKey(JarFamily.of(name)) ? direct.get(0) : JarFamily.of(name);
     }
 
     /** The lines that name no cause of a broken limit on growth. */
@@ -97,10 +112,8 @@ public final class AcceptedReport {
         Map<Record, Excess> all = new LinkedHashMap<>();
         Map<TestSuite.TestName, List<String>> causes = causes(suite);
         for (TestSuite.Check check : suite.limits(Outcome.BROKEN)) {
-            check.limit()
-                    .filter(Limit::needsBaseline)
-                    .map(limit ->
-                            new LimitCheck(limit, check.actual(), check.baseline(), check.allowed(), Outcome.BROKEN))
+            check.asLimitCheck()
+                    .filter(broken -> broken.limit().needsBaseline())
                     .map(broken -> new Excess(check.name(), causes.getOrDefault(check.test(), List.of()), broken))
                     .ifPresent(excess -> all.put(check, excess));
         }

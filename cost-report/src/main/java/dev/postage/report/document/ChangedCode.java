@@ -2,14 +2,16 @@ package dev.postage.report.document;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.JarFamily;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.accept.AcceptLine;
 import java.util.Optional;
 
 /**
  * A method, class or library that differs from the baseline's.
  *
- * @param className the binary name of the class, or the file name of a library
- * @param method empty for a library and for the declaration of a class
+ * @param className the binary name of the class, or the file name of a library or resource
+ * @param method empty for a library or resource and for the declaration of a class
  * @param descriptor of the method, unless it was removed
  * @param file the name of the source file, without folders; empty without debug information
  * @param line from 1: the changed line that most likely costs more, or else the method's first line
@@ -23,15 +25,20 @@ public record ChangedCode(
         Optional<Integer> line) {
 
     public static ChangedCode of(CodeChange change) {
-        boolean library = change.kind() == CodeChange.Kind.LIBRARY;
-        boolean method = !library && change.kind() != CodeChange.Kind.DECLARATION;
+        boolean wholeFile = change.kind().isFile();
+        boolean method = !wholeFile && change.kind() != CodeChange.Kind.DECLARATION;
         return new ChangedCode(
                 change.kind(),
-                library ? change.key().descriptor() : change.key().className(),
+                wholeFile ? change.key().descriptor() : change.key().className(),
                 Optional.of(change.key().name()).filter(name -> method),
                 Optional.of(change.key().descriptor()).filter(descriptor -> method && !descriptor.isEmpty()),
                 Optional.of(change.sourceFile()).filter(file -> !file.isEmpty()),
                 Optional.of(change.line()).filter(line -> line > 0));
+    }
+
+    /** What a reader takes for one change: a method with its overloads and lambdas, or a family of jars. */
+    public String subject() {
+        return JarFamily.of(AcceptLine.nameOf(className, method));
     }
 
     MethodKey key() {

@@ -179,6 +179,11 @@ public record TestSuite(
             return new TestName(name, descriptor);
         }
 
+        /** Empty if the limit is unknown. */
+        public Optional<LimitCheck> asLimitCheck() {
+            return limit.map(known -> new LimitCheck(known, actual, baseline, allowed, outcome));
+        }
+
         Check withResultOf(LimitCheck it) {
             return new Check(
                     name, descriptor, measure, it.outcome(), actual, baseline, allowed, limit, it.waiver(), lastSaved);

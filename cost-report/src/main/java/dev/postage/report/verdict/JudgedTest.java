@@ -190,7 +190,7 @@ public record JudgedTest(
         return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes);
     }
 
-    JudgedTest with(List<LimitCheck> others) {
+    public JudgedTest with(List<LimitCheck> others) {
         return new JudgedTest(cost, firstBefore, laterBefore, others, edited, contributors);
     }
 

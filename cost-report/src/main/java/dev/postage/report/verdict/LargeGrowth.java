@@ -34,8 +34,8 @@ public record LargeGrowth(Part part, MetricId metric, Amount before, Amount now,
     /**
      * A place in the code.
      *
-     * @param className binary name, or the file name of a library
-     * @param method empty for a library
+     * @param className binary name, or the file name of a library or resource
+     * @param method empty for a library or resource
      * @param file the name of the source file, without folders
      * @param line from 1
      */
@@ -47,10 +47,10 @@ public record LargeGrowth(Part part, MetricId metric, Amount before, Amount now,
 
         /** The changed line of a method, or a changed library. */
         public static Site of(CodeChange change) {
-            boolean library = change.kind() == CodeChange.Kind.LIBRARY;
+            boolean wholeFile = change.kind().isFile();
             return new Site(
-                    library ? change.key().descriptor() : change.key().className(),
-                    Optional.of(change.key().name()).filter(name -> !library),
+                    wholeFile ? change.key().descriptor() : change.key().className(),
+                    Optional.of(change.key().name()).filter(name -> !wholeFile),
                     Optional.of(change.sourceFile()).filter(file -> !file.isEmpty()),
                     Optional.of(change.line()).filter(line -> line > 0));
         }

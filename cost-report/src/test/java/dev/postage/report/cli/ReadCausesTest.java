@@ -151,8 +151,17 @@ final class ReadCausesTest extends ReadCommandFixture {
 
         assertThat(List.of(out, text("x.xml")))
                 .allSatisfy(report -> assertThat(report)
-                        .contains("(result, app)", "allow it with --limit 'TEST:instructions")
+                        .contains("(result, app)", "--limit '*:instructions")
                         .doesNotContain("save the baseline"));
+        check(
+                0,
+                out.lines()
+                        .filter(line -> line.contains("--limit"))
+                        .findFirst()
+                        .orElseThrow()
+                        .strip()
+                        .replace("'", "")
+                        .split(" "));
     }
 
     @Test
@@ -300,7 +309,7 @@ final class ReadCausesTest extends ReadCommandFixture {
         assertThat(check(0)).contains("the only one that grew", "1 cannot tell (not checked)");
 
         String version5 = text("baselines/main.tests")
-                .replace("version 6", "version 5")
+                .replace("version 7", "version 5")
                 .replaceAll("(?m)^(inventory|unloaded|outside) .*", "");
         Files.writeString(folder.resolve("baselines/main.tests"), version5);
         check(3);

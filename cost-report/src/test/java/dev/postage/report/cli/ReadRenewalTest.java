@@ -124,7 +124,7 @@ final class ReadRenewalTest extends ReadCommandFixture {
         check(0, cart(2, 0));
         check(3, cart(2, 0), "--strict");
         assertThat(save(cart(1, 0)))
-                .isEqualTo(Files.readString(STORED.resolve("version-5.tests")).replace("version 5", "version 6"));
+                .isEqualTo(Files.readString(STORED.resolve("version-5.tests")).replace("version 5", "version 7"));
     }
 
     @ParameterizedTest

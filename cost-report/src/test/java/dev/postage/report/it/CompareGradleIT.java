@@ -80,6 +80,24 @@ final class CompareGradleIT {
     }
 
     @Test
+    void blamesTheResourcesOfAProjectAndOfItsSiblingsJar() throws Exception {
+        String repeat = "var in = Till.class.getResourceAsStream(\"/%s\");"
+                + " for (int i = in == null ? 1 : new java.util.Scanner(in).nextInt(); i > 0; i--) Till.add();";
+        shop.test("app", "test", "TillTest", repeat.formatted("core.txt"));
+        shop.test("tool", "test", "TillTest", repeat.formatted("tool.txt"));
+        shop.write("core/src/main/resources/core.txt", "1");
+        shop.commit();
+        for (String file : List.of(
+                "core/src/main/resources/core", "tool/src/main/resources/tool", "core/src/main/resources/unread")) {
+            shop.write(file + ".txt", "200000");
+        }
+
+        assertThat(shop.compareIn(".").ends(3).out())
+                .contains("Postage-Accept: core.txt +", "Postage-Accept: tool.txt +")
+                .doesNotContain("unread.txt has", "also changed");
+    }
+
+    @Test
     void ignoresAPomThatOnlyListsDependencies() throws Exception {
         shop.write("gradle/wrapper/gradle-wrapper.properties", "");
         shop.write("pom.xml", "<project><modelVersion>4.0.0</modelVersion><dependencies/></project>");

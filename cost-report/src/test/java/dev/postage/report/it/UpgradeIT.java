@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,18 @@ final class UpgradeIT {
                         .orElseThrow()
                         .jars())
                 .containsExactly(new JarChange("snakeyaml", Optional.of("2.1"), Optional.of("2.2"), true));
+    }
+
+    @Test
+    void theSuggestedOptionsAcceptAnUpgrade() throws Exception {
+        String out = upgrade("org.yaml:snakeyaml", "2.1", "2.0").ends(3).out();
+        List<String> words = new ArrayList<>(List.of("org.yaml:snakeyaml", "2.1", "2.0"));
+        Pattern.compile("--limit '([^']+)'")
+                .matcher(out)
+                .results()
+                .forEach(option -> words.addAll(List.of("--limit", option.group(1))));
+
+        upgrade(words.toArray(String[]::new)).ends(0);
     }
 
     @Test

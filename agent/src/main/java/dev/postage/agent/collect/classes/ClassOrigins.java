@@ -1,6 +1,8 @@
 package dev.postage.agent.collect.classes;
 
+import dev.postage.agent.boot.PostageJdkHooks;
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.OwnResource;
 import dev.postage.agent.library.IndirectTests;
 import java.io.File;
 import java.net.MalformedURLException;
@@ -13,10 +15,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Remembers the folder or jar from which each class was loaded, by class number. Thread-safe. */
 public final class ClassOrigins {
+    /** The other files in those folders and jars. */
+    public final OwnResources resources = new OwnResources();
+
     private final Map<String, CodeLocation> byPath = new HashMap<>();
     private final List<CodeLocation> locations = new ArrayList<>();
     private final IndirectTests indirectTests = new IndirectTests();
@@ -115,6 +121,11 @@ public final class ClassOrigins {
             }
         }
         return files;
+    }
+
+    /** Lists the project's main resources; empty if they are not tracked or cannot be read. */
+    public Optional<List<OwnResource>> ownResources() {
+        return PostageJdkHooks.notesFiles ? resources.list(locations()) : Optional.empty();
     }
 
     private synchronized CodeLocation[] locations() {

@@ -45,12 +45,17 @@ public final class CodeLocation {
 
     /** Whether it has a name that Maven, Gradle, sbt or an IDE gives to compiled tests. */
     boolean holdsTests() {
-        String name = new File(url.getPath()).getName();
+        return holdsTests(url.getPath());
+    }
+
+    /** @param path with forward slashes */
+    static boolean holdsTests(String path) {
+        String name = new File(path).getName();
         return name.equals("test-classes")
                 || name.endsWith("-tests.jar")
                 || name.endsWith("-test-fixtures.jar")
-                || url.getPath().contains("/out/test/")
-                || (url.getPath().contains("/build/classes/") && BuildOutput.isTestSourceSet(name));
+                || path.contains("/out/test/")
+                || (path.contains("/build/classes/") && BuildOutput.isTestSourceSet(name));
     }
 
     /** A checksum of a jar's class files that ignores their order and dates; 0 if it cannot be read. */

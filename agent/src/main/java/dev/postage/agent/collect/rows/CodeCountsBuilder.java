@@ -70,6 +70,6 @@ public final class CodeCountsBuilder {
     }
 
     public CodeCounts build() {
-        return new CodeCounts(origins.ownClassFiles(), units, points);
+        return new CodeCounts(origins.ownClassFiles(), units, points).withResources(origins.ownResources());
     }
 }

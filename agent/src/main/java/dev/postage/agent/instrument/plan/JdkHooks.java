@@ -135,6 +135,24 @@ public final class JdkHooks {
         mv.visitVarInsn(Opcodes.LSTORE, size); // (empty)
     }
 
+    /** Stack: unchanged. Reports the file or the entry of a jar, if the method is one of those that open them. */
+    static void reportOpening(MethodVisitor mv, String className, String name, String descriptor) {
+        if (!name.equals("open") && !name.equals("CreateFile") && !name.equals("getInputStream")) {
+            return;
+        }
+        String method = className + "." + name + descriptor;
+        boolean isStatic = method.startsWith("sun/nio/fs/UnixNativeDispatcher.open(Lsun/nio/fs/UnixPath;")
+                || method.startsWith("sun/nio/fs/WindowsNativeDispatcher.CreateFile(Ljava/lang/String;");
+        if (isStatic
+                || method.startsWith("java/io/FileInputStream.open(Ljava/lang/String;")
+                || method.startsWith("java/io/RandomAccessFile.open(Ljava/lang/String;")
+                || method.startsWith("java/util/zip/ZipFile.getInputStream(Ljava/util/zip/ZipEntry;")) {
+            mv.visitVarInsn(Opcodes.ALOAD, 0); // opener
+            mv.visitVarInsn(Opcodes.ALOAD, isStatic ? 0 : 1); // opener, file
+            CounterCalls.call(mv, HOOKS, "opens", "(Ljava/lang/Object;Ljava/lang/Object;)V"); // (empty)
+        }
+    }
+
     /** Whether the method is the last one that the JVM calls on a thread. */
     static boolean endsThread(String className, String name, String descriptor) {
         return className.equals("java/lang/Thread") && name.equals("exit") && descriptor.equals("()V");

@@ -184,6 +184,9 @@ public final class MethodCallbacks {
         if (JdkHooks.filtersMethods(context.className(), name, descriptor)) {
             JdkHooks.orderMethods(mv);
         }
+        if (context.findsTests()) {
+            JdkHooks.reportOpening(mv, context.className(), name, descriptor);
+        }
     }
 
     /** Emits the {@link JdkHooks} that run on return. */

@@ -7,6 +7,7 @@ import dev.postage.report.cost.code.ChangedMethods;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.Inventory;
+import dev.postage.report.cost.code.MainResources;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.code.Renames;
 import dev.postage.report.cost.code.SavedCode;
@@ -118,7 +119,7 @@ public record SavedSuites(
                     type.name(), type, (other, own) -> changed.test(SourceNames.stable(type.name())) ? own : other));
         }
         ProjectCode code = ProjectCode.ofBuild(List.copyOf(compiled.values()));
-        SavedCode before = new SavedCode(Collections.emptySortedMap(), new Inventory(all, true));
+        SavedCode before = new SavedCode(Collections.emptySortedMap(), new Inventory(all, true, MainResources.UNKNOWN));
         return ChangedMethods.between(new Renames(before, code).code(), code);
     }
 

@@ -5,7 +5,7 @@ import dev.postage.report.runs.MethodKey;
 import java.util.Optional;
 
 /**
- * A method, class declaration or library that differs from a baseline's.
+ * A method, class declaration, library or resource that differs from a baseline's.
  *
  * @param key as in {@link MethodCode}; a removed method has an empty descriptor
  * @param sourceFile the file name without folders; empty if it is unknown
@@ -41,6 +41,13 @@ public record CodeChange(
         /** The method is gone, so an inherited one may run in its place. */
         REMOVED,
         /** The class differs in any other way, such as its supertypes, fields, modifiers or annotations. */
-        DECLARATION
+        DECLARATION,
+        /** A main resource was edited, added or deleted. */
+        RESOURCE;
+
+        /** Whether a whole file has changed, whose name is the descriptor of the key. */
+        public boolean isFile() {
+            return this == LIBRARY || this == RESOURCE;
+        }
     }
 }

@@ -198,7 +198,8 @@ public final class CodeDiff {
                 now.ofTests(),
                 !newCalls.isEmpty(),
                 redirect(before, now, newCalls),
-                before.cost());
+                // a library also does more whenever its callers ask for more, so its cost is no evidence against it
+                before.cost().filter(any -> kind != Kind.LIBRARY));
     }
 
     private static Optional<String> redirect(SavedMethod before, MethodCode now, List<String> newCalls) {

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * @param unloaded the names and digests of the methods that the rest of the baseline lacks, by the stable name of their class
  * @param complete whether the whole build was seen, so that a class which the baseline lacks is new
  */
-public record Inventory(SortedMap<String, List<SavedMethod>> unloaded, boolean complete) {
-    static final Inventory NONE = new Inventory(Collections.emptySortedMap(), false);
+public record Inventory(SortedMap<String, List<SavedMethod>> unloaded, boolean complete, MainResources resources) {
+    static final Inventory NONE = new Inventory(Collections.emptySortedMap(), false, MainResources.UNKNOWN);
 
     /** @param whole whether a class that the build lacks is gone, rather than in a module whose tests did not run */
     Inventory updatedBy(ProjectFiles files, Map<String, List<SavedMethod>> loaded, boolean whole) {
@@ -28,7 +28,7 @@ public record Inventory(SortedMap<String, List<SavedMethod>> unloaded, boolean c
                         method -> SourceNames.stable(method.key().className())))
                 .forEach((name, methods) -> all.put(name, missing(methods, loaded.getOrDefault(name, List.of()))));
         all.values().removeIf(List::isEmpty);
-        return new Inventory(all, files.isComplete() || complete);
+        return new Inventory(all, files.isComplete() || complete, resources);
     }
 
     private static List<SavedMethod> missing(List<MethodCode> methods, List<SavedMethod> saved) {

@@ -30,7 +30,11 @@ public record ProjectCode(
 
     /** The classes of a build, none of which has been loaded. */
     public static ProjectCode ofBuild(List<CompiledClass> built) {
-        return new ProjectCode(List.of(), Map.of(), Map.of(), new ProjectFiles(List.of(), built, Map.of(), Set.of()));
+        return new ProjectCode(
+                List.of(),
+                Map.of(),
+                Map.of(),
+                new ProjectFiles(List.of(), built, Map.of(), Set.of(), MainResources.UNKNOWN));
     }
 
     /** The methods by the {@linkplain SourceNames stable} name of their class. */

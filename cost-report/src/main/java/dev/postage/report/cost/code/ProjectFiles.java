@@ -1,11 +1,13 @@
 package dev.postage.report.cost.code;
 
 import dev.postage.report.runs.MethodKey;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,12 +22,22 @@ public record ProjectFiles(
         List<CompiledClass> loaded,
         List<CompiledClass> built,
         Map<MethodKey, TestData.Sources> data,
-        Set<MethodKey> providers) {
-    static final ProjectFiles NONE = new ProjectFiles(List.of(), List.of(), Map.of(), Set.of());
+        Set<MethodKey> providers,
+        MainResources resources) {
+    static final ProjectFiles NONE = new ProjectFiles(List.of(), List.of(), Map.of(), Set.of(), MainResources.UNKNOWN);
 
     /** Whether it also has the classes that nothing loaded. */
     public boolean isComplete() {
         return !built.isEmpty();
+    }
+
+    /** The binary names of the loaded classes whose constants include the file name of this resource. */
+    public Set<String> classesNaming(String resource) {
+        String fileName = resource.substring(resource.lastIndexOf('/') + 1);
+        return loaded.stream()
+                .filter(type -> new String(type.bytes(), StandardCharsets.UTF_8).contains(fileName))
+                .map(CompiledClass::name)
+                .collect(Collectors.toSet());
     }
 
     /** Each class once, by its binary name. */

@@ -76,7 +76,8 @@ public final class Renames {
                 translated(before.classes(), twins),
                 new Inventory(
                         translated(before.inventory().unloaded(), twins),
-                        before.inventory().complete()));
+                        before.inventory().complete(),
+                        before.inventory().resources()));
     }
 
     /** The methods in the order of their files, with their exact digests. */

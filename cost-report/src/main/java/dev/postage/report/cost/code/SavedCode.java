@@ -86,6 +86,11 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
         return new SavedCode(classes, earlier.inventory.updatedBy(run.files(), classes, allRan));
     }
 
+    /** These digests with other resources. */
+    public SavedCode with(MainResources resources) {
+        return new SavedCode(classes, new Inventory(inventory.unloaded(), inventory.complete(), resources));
+    }
+
     /** The methods of all classes, whether or not they were loaded. */
     SortedMap<String, List<SavedMethod>> allClasses() {
         SortedMap<String, List<SavedMethod>> all = new TreeMap<>(classes);

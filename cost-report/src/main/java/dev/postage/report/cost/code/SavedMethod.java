@@ -27,7 +27,14 @@ public record SavedMethod(
         String name = SourceNames.stable(method.key().name());
         String exact = method.exact().map(MethodCode.Exact::digest).orElse("");
         if (method.ofTests() || method.lines().isEmpty()) {
-            return new SavedMethod(name, overload, method.digest(), exact, "", "", Optional.empty());
+            return new SavedMethod(
+                    name,
+                    overload,
+                    method.digest(),
+                    exact,
+                    "",
+                    "",
+                    cost.filter(any -> name.equals(MethodCode.LIBRARY)));
         }
         String lines = String.join("", method.lineTokens());
         return new SavedMethod(name, overload, method.digest(), exact, lines, String.join("", method.calls()), cost);

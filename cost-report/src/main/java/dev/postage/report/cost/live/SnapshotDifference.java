@@ -170,7 +170,8 @@ public final class SnapshotDifference {
                 List.of(),
                 later.code()
                         .filter(code -> !points.isEmpty())
-                        .map(code -> new CodeCounts(code.classFiles(), code.units(), details)),
+                        .map(code -> new CodeCounts(code.classFiles(), code.units(), details)
+                                .withResources(code.resources())),
                 Optional.of(service()));
     }
 

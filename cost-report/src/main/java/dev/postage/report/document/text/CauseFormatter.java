@@ -50,8 +50,9 @@ public final class CauseFormatter {
 
     private static String tests(TestSuite.Cause cause) {
         int tests = cause.tests().size();
-        // no test is seen to run a declaration or a static initialiser
+        // no test is seen to run a declaration, a resource or a static initialiser
         boolean indirect = cause.code().kind() == CodeChange.Kind.DECLARATION
+                || cause.code().kind() == CodeChange.Kind.RESOURCE
                 || cause.code().method().equals(Optional.of("<clinit>"));
         return PlainText.counted(tests, "test") + " that "
                 + (indirect ? "may depend on it" : tests == 1 ? "uses it" : "use it");
@@ -59,7 +60,7 @@ public final class CauseFormatter {
 
     private static String verb(ChangedCode code) {
         return switch (code.kind()) {
-            case CHANGED, LIBRARY, DECLARATION -> "has changed";
+            case CHANGED, LIBRARY, DECLARATION, RESOURCE -> "has changed";
             case ADDED -> "is new";
             case REMOVED -> "was removed";
         };

@@ -4,11 +4,13 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.OwnResource;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.MainResources;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.code.ProjectDigester;
@@ -22,11 +24,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -43,6 +50,8 @@ final class CodeReader {
     private final Set<MethodKey> expectingException = new HashSet<>();
     private final Map<MethodKey, Long> executed = new HashMap<>();
     private final Map<MethodKey, String> otherThreads = new HashMap<>();
+    private final SortedMap<String, SortedSet<String>> resources = new TreeMap<>();
+    private boolean resourcesListed = true;
 
     /**
      * Adds the classes of one JVM.
@@ -55,6 +64,15 @@ final class CodeReader {
                             known -> CompiledClass.nameIn(file.bytes()).flatMap(known::isTestCode))
                     .orElse(file.ofTests());
             classes.add(file.bytes(), ofTests).forEach(this::add);
+        }
+        resourcesListed &= code.resources().isPresent();
+        code.resources().orElse(List.of()).forEach(this::addResource);
+    }
+
+    private void addResource(OwnResource resource) {
+        Set<String> digests = resources.computeIfAbsent(resource.name(), name -> new TreeSet<>());
+        if (resource.digest() != OwnResource.UNREAD) {
+            digests.add(HexFormat.of().toHexDigits((short) resource.digest()));
         }
     }
 
@@ -148,7 +166,12 @@ final class CodeReader {
             data.putAll(build.sources(ofBuild, rows));
             providers.addAll(ofBuild.providers(rows));
         }
-        return new ProjectFiles(classes.classes(), built, data, providers);
+        return new ProjectFiles(
+                classes.classes(),
+                built,
+                data,
+                providers,
+                new MainResources(resources, resourcesListed && !classNames.isEmpty()));
     }
 
     /** The binary names of the project's classes that the JVMs so far have loaded. */

@@ -100,6 +100,11 @@ public record SuiteGate(
     /** Counts that are left over from before a change would clear every regression. */
     private static void requireSameCode(SuiteCost suite, SuiteCost rerun) throws IOException {
         if (!suite.fingerprint().differencesTo(rerun.fingerprint()).isEmpty()
+                || !rerun.code()
+                        .files()
+                        .resources()
+                        .changesSince(suite.code().files().resources(), false)
+                        .isEmpty()
                 || !CodeDiff.between(SavedCode.of(suite.code(), Map.of()), rerun.code())
                         .isEmpty()) {
             throw new IOException(

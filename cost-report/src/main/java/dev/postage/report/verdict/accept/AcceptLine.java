@@ -2,19 +2,25 @@ package dev.postage.report.verdict.accept;
 
 import dev.postage.report.cost.size.Complexity;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A line of a commit message that accepts an intended cost: {@code Postage-Accept: shop.Sku#valid +700%}.
  *
  * @param commit the abbreviated hash
- * @param cause a method, class, library, test, endpoint or scenario
+ * @param cause a method, class, library, resource, test, endpoint or scenario, or a {@linkplain #list list} of them
  */
 public record AcceptLine(String commit, String cause, Ceiling ceiling) {
     public static final String KEY = "Postage-Accept";
+
+    private static final String SEPARATOR = ", ";
 
     /** A squash merge indents the messages that it joins, or makes a list of them. */
     private static final String START = "(?is)[\\h*+`-]*+" + KEY;
@@ -48,7 +54,36 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
 
     /** Whether it is about this name, also as a terminal that only knows ASCII prints it. */
     public boolean names(String name) {
-        return plain(cause).equals(plain(name)) || plain(cause).equals(plain(name.replaceAll("\\P{ASCII}", "?")));
+        List<String> spellings = List.of(plain(name), plain(name.replaceAll("\\P{ASCII}", "?")));
+        return causes().stream().map(AcceptLine::plain).anyMatch(spellings::contains);
+    }
+
+    /** Lists {@linkplain #canList names} for one line without repeating their class: {@code shop.Sku#valid, #parse}. */
+    public static String list(List<String> names) {
+        return IntStream.range(0, names.size())
+                .mapToObj(index -> {
+                    String name = names.get(index);
+                    boolean sameClass = index > 0 && owner(name).equals(owner(names.get(index - 1)));
+                    return sameClass ? name.substring(owner(name).length()) : name;
+                })
+                .collect(Collectors.joining(SEPARATOR));
+    }
+
+    static boolean canList(String name) {
+        return !name.contains(SEPARATOR) && !name.startsWith("#");
+    }
+
+    /** The items of its list, and the whole text, because the name of a row may contain commas. */
+    List<String> causes() {
+        List<String> all = new ArrayList<>(List.of(cause));
+        for (String item : cause.split(SEPARATOR, -1)) {
+            all.add(item.startsWith("#") ? owner(all.get(all.size() - 1)) + item : item);
+        }
+        return all;
+    }
+
+    private static String owner(String name) {
+        return name.substring(0, Math.max(0, name.indexOf('#')));
     }
 
     private static String plain(String name) {

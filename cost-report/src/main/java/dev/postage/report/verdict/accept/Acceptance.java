@@ -8,9 +8,10 @@ import java.util.Optional;
  * One cause of growth between two commits, and whether a commit message accepts it. Each suite and scenario
  * that it affects has an equal copy.
  *
- * @param suggested a ceiling that covers all of its growth
+ * @param suggested a ceiling that covers all of its growth, and that of the causes which share its line
  * @param given the line that accepts it, or else the newest one, whose ceiling is too low
- * @param row the test or scenario that grew most, which the remaining components describe
+ * @param row the test or scenario that grew most, which the next three components describe
+ * @param partOf the cause whose line it shares, if both seem to belong to one change
  */
 public record Acceptance(
         String cause,
@@ -20,7 +21,8 @@ public record Acceptance(
         String row,
         MetricId metric,
         Amount before,
-        Amount now) {
+        Amount now,
+        Optional<String> partOf) {
 
     /** A ceiling from a commit message, with the commit's abbreviated hash. */
     public record Given(String commit, String ceiling) {}

@@ -8,9 +8,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which growth between two commits is accepted. A broken limit is waived if each of its causes is. */
@@ -18,14 +22,30 @@ public final class Acceptor {
     private final List<AcceptLine> lines;
     private final Map<String, Acceptance> byCause = new HashMap<>();
 
-    /** Takes all growth of a comparison, and the lines of its commit messages with the newest first. */
-    public Acceptor(Stream<Excess> growth, List<AcceptLine> lines) {
+    private final UnaryOperator<String> upgrade;
+
+    /** The name that stands for each upgrade: that of the first jar to get the blame. */
+    private final Map<String, String> leaders = new HashMap<>();
+
+    private final Map<String, List<AcceptLine>> linesByName = new HashMap<>();
+
+    /**
+     * Takes all growth of a comparison, and the lines of its commit messages with the newest first.
+     *
+     * @param upgrade gives all jars of one upgrade the same name, and leaves other names as they are
+     */
+    public Acceptor(Stream<Excess> growth, List<AcceptLine> lines, UnaryOperator<String> upgrade) {
         this.lines = lines;
-        Map<String, List<Excess>> grouped = new HashMap<>();
+        this.upgrade = upgrade;
+        Map<String, List<Excess>> grouped = new LinkedHashMap<>();
         growth.forEach(excess -> causes(excess)
                 .forEach(cause ->
                         grouped.computeIfAbsent(cause, any -> new ArrayList<>()).add(excess)));
-        grouped.forEach((cause, all) -> byCause.put(cause, decide(cause, all)));
+        // a cause that comes after others were accepted gets a line of its own
+        grouped.keySet().stream()
+                .collect(Collectors.groupingBy(cause -> covering(cause, grouped.get(cause))))
+                .forEach((line, causes) ->
+                        RelatedCauses.groups(causes, grouped).forEach(group -> decide(group, line, grouped)));
     }
 
     /** The decision on each cause of this growth. */
@@ -50,32 +70,51 @@ public final class Acceptor {
 
     /** The lines that name no cause of a broken limit on growth. */
     public Stream<AcceptLine> unused() {
-        return lines.stream().filter(line -> byCause.keySet().stream().noneMatch(line::names));
+        return lines.stream()
+                .filter(line ->
+                        byCause.keySet().stream().flatMap(this::linesFor).noneMatch(line::equals));
     }
 
-    private Acceptance decide(String cause, List<Excess> all) {
-        List<LimitCheck> checks = all.stream().map(Excess::check).toList();
-        Optional<AcceptLine> covering = linesFor(cause)
-                .filter(line -> checks.stream().allMatch(line.ceiling()::covers))
+    /** The line that accepts a cause. The jars of an upgrade may each have one, for their part of its growth. */
+    private Optional<AcceptLine> covering(String cause, List<Excess> all) {
+        Predicate<AcceptLine> coversAll =
+                line -> all.stream().map(Excess::check).allMatch(line.ceiling()::covers);
+        Ceiling joint = linesFor(cause).map(AcceptLine::ceiling).reduce(Ceiling.NONE, Ceiling::max);
+        return Stream.concat(
+                        linesFor(cause),
+                        linesFor(cause)
+                                .filter(line -> !line.names(cause))
+                                .map(line -> new AcceptLine(line.commit(), cause, joint)))
+                .filter(coversAll)
                 .findFirst();
-        Excess worst = Collections.max(
-                all,
-                Comparator.comparing(each ->
-                        Severity.factor(each.check().actual(), each.check().before())));
-        return new Acceptance(
-                cause,
-                covering.isPresent(),
-                checks.stream()
-                        .map(Ceiling::above)
-                        .reduce(Ceiling.NONE, Ceiling::max)
-                        .toString(),
-                covering.or(linesFor(cause)::findFirst)
-                        .map(line -> new Acceptance.Given(
-                                line.commit(), line.ceiling().toString())),
-                worst.row(),
-                worst.metric(),
-                worst.check().before().orElseThrow(),
-                worst.check().actual());
+    }
+
+    private void decide(List<String> group, Optional<AcceptLine> covering, Map<String, List<Excess>> growth) {
+        Ceiling suggested = group.stream()
+                .flatMap(cause -> growth.get(cause).stream())
+                .map(excess -> Ceiling.above(excess.check()))
+                .reduce(Ceiling.NONE, Ceiling::max);
+        for (String cause : group) {
+            Excess worst = Collections.max(
+                    growth.get(cause),
+                    Comparator.comparing(each ->
+                            Severity.factor(each.check().actual(), each.check().before())));
+            Optional<Acceptance.Given> given = covering.or(linesFor(cause)::findFirst)
+                    .map(line ->
+                            new Acceptance.Given(line.commit(), line.ceiling().toString()));
+            byCause.put(
+                    cause,
+                    new Acceptance(
+                            cause,
+                            covering.isPresent(),
+                            suggested.toString(),
+                            given,
+                            worst.row(),
+                            worst.metric(),
+                            worst.check().before().orElseThrow(),
+                            worst.check().actual(),
+                            Optional.of(group.get(0)).filter(first -> !first.equals(cause))));
+        }
     }
 
     /** A line that names the row itself applies whatever the cause, unless the row is itself a changed method. */
@@ -83,10 +122,16 @@ public final class Acceptor {
         boolean byRow = excess.causes().isEmpty()
                 || linesFor(excess.row())
                         .anyMatch(line -> excess.causes().stream().noneMatch(line::names));
-        return byRow ? Stream.of(excess.row()) : excess.causes().stream();
+        return byRow
+                ? Stream.of(excess.row())
+                : excess.causes().stream().map(cause -> leaders.computeIfAbsent(upgrade.apply(cause), any -> cause));
     }
 
     private Stream<AcceptLine> linesFor(String name) {
-        return lines.stream().filter(line -> line.names(name));
+        Predicate<AcceptLine> applies =
+                line -> line.names(name) || line.causes().stream().map(upgrade).anyMatch(upgrade.apply(name)::equals);
+        return linesByName
+                .computeIfAbsent(name, any -> lines.stream().filter(applies).toList())
+                .stream();
     }
 }

@@ -1,10 +1,10 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
-import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
@@ -29,9 +29,10 @@ final class OutsideCode {
     /** The methods that belong to, or name, a class whose code ran in the background. */
     private final Set<MethodKey> nearBackground;
 
-    OutsideCode(SuiteCost suite, SavedCode baseline) {
+    OutsideCode(SuiteCost suite, SavedSuite baseline) {
         this.code = suite.code();
-        this.changes = CodeDiff.between(baseline, code).stream()
+        this.changes = Stream.concat(
+                        CodeDiff.between(baseline.code(), code).stream(), baseline.changedResources(suite).stream())
                 .filter(change -> !change.ofTests())
                 .toList();
         this.inRows = suite.methodCosts();
@@ -43,18 +44,18 @@ final class OutsideCode {
                 .collect(Collectors.toSet());
     }
 
-    /** A changed method that ran during startup or set-up, or else a changed library. */
+    /** A changed method that ran during startup or set-up, or else a file. */
     Optional<Site> causeAtStartup() {
         return likeliest(method -> outsideRows(method) > 0 && !ranInBackground(method))
-                .or(this::library);
+                .or(this::changedFile);
     }
 
-    /** A changed method that ran in the background, or else one that may have given it work, or else a changed library. */
+    /** A changed method that ran in the background, or else one that may have given it work, or else a file. */
     Optional<Site> causeInBackground() {
         return likeliest(this::ranInBackground)
                 .or(() -> likeliest(method ->
                         nearBackground.contains(method) && code.executed().containsKey(method)))
-                .or(this::library);
+                .or(this::changedFile);
     }
 
     Optional<Site> busiestInBackground() {
@@ -75,9 +76,9 @@ final class OutsideCode {
                 .map(Site::of);
     }
 
-    private Optional<Site> library() {
+    private Optional<Site> changedFile() {
         return changes.stream()
-                .filter(change -> change.kind() == CodeChange.Kind.LIBRARY)
+                .filter(change -> change.kind().isFile())
                 .findFirst()
                 .map(Site::of);
     }

@@ -30,7 +30,7 @@ public final class OutsideGrowth {
         this.suite = suite;
         this.before = baseline.outside().orElseThrow();
         this.now = suite.outside().orElseThrow();
-        this.code = new OutsideCode(suite, baseline.code());
+        this.code = new OutsideCode(suite, baseline);
     }
 
     /** Empty if either side lacks the figures. */

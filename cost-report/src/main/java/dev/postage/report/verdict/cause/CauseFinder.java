@@ -1,9 +1,13 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Applies the rules to each row that has grown, and either waives its default limits or lists it under a change. */
 final class CauseFinder {
@@ -17,18 +21,24 @@ final class CauseFinder {
         Blame blame = new Blame(evidence.reach());
         List<JudgedTest> rows = new ArrayList<>();
         Contributors contributors = new Contributors(evidence, compared);
+        Map<MethodKey, Finding> findings = compared.stream()
+                .filter(row -> !row.grown().isEmpty())
+                .collect(Collectors.toMap(
+                        OwnGrowth::method, row -> row.isRequest() ? requests.judge(row) : tests.judge(row)));
+        ResourceBlame resources = new ResourceBlame(evidence, contributors, findings.values());
         for (JudgedTest test : checked.tests()) {
-            if (test.grown().isEmpty() || !test.comparesOwnCost()) {
+            if (!findings.containsKey(test.cost().method())) {
                 rows.add(test);
                 continue;
             }
             OwnGrowth row = OwnGrowth.of(test);
-            Finding finding = row.isRequest() ? requests.judge(row) : tests.judge(row);
+            Finding finding = resources.reconsider(row, findings.get(row.method()));
             rows.add(finding.waiver().map(test::waived).orElse(test.grownBy(contributors.of(finding))));
-
             blame.add(row, finding.suspects());
         }
+        List<GrowthCause> causes =
+                new Upgrades(evidence).merged(blame.causes(change -> evidence.suspect(change, compared)));
         return checked.explained(
-                List.copyOf(rows), blame.causes(change -> evidence.suspect(change, compared)), List.of());
+                List.copyOf(rows), causes.stream().map(resources::mentionedIn).toList(), List.of());
     }
 }

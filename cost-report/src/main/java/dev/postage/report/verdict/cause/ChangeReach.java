@@ -67,7 +67,7 @@ final class ChangeReach {
         return switch (change.kind()) {
             case DECLARATION, REMOVED -> true;
             case CHANGED -> methods.get(change.key()).lines().isEmpty();
-            case ADDED, LIBRARY -> false;
+            case ADDED, LIBRARY, RESOURCE -> false;
         };
     }
 
@@ -78,7 +78,7 @@ final class ChangeReach {
             case REMOVED -> !change.ofTests();
             // the coarser digests also change with each new method, which is too weak a lead for all users of a class
             case DECLARATION -> !change.ofTests() && change.key().name().equals(MethodCode.DECLARATION);
-            case ADDED, LIBRARY -> false;
+            case ADDED, LIBRARY, RESOURCE -> false;
         };
     }
 

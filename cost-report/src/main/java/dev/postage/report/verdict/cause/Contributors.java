@@ -4,6 +4,7 @@ import dev.postage.report.cost.code.CodeChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Finds the changes that have a part in a row's growth, so that accepting one does not accept the others. Not thread-safe. */
 final class Contributors {
@@ -29,9 +30,15 @@ final class Contributors {
                 .toList();
     }
 
-    private boolean addsWork(CodeChange change) {
+    boolean addsWork(CodeChange change) {
         return direct.computeIfAbsent(
-                change, any -> evidence.suspect(change, compared).contributes());
+                change, any -> evidence.suspect(change, compared).contributes() && !isIdleLibrary(change));
+    }
+
+    /** A library's added work may all be in the JDK, so only the very same cost clears it. */
+    private boolean isIdleLibrary(CodeChange change) {
+        return change.kind() == CodeChange.Kind.LIBRARY
+                && evidence.growthOfLibrary(change).equals(Optional.of(0L));
     }
 
     private boolean burdensItsClass(CodeChange change) {

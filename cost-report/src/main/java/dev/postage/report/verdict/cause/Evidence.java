@@ -6,10 +6,12 @@ import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Waiver;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,9 @@ final class Evidence {
     /** What each change costs in all compared rows, without its callees. */
     private final Map<CodeChange, Counts> selfCosts;
 
+    /** The changed resources, each with the classes that name it. */
+    private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
+
     Evidence(SavedSuite baseline, JudgedSuite suite) {
         List<JudgedTest> rows = suite.tests();
         this.baseline = baseline;
@@ -42,6 +47,9 @@ final class Evidence {
                 .filter(this::hasKnownCode)
                 .flatMap(row -> reach.of(row.test().cost()).entrySet().stream())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, Counts::plus));
+        baseline.changedResources(now)
+                .forEach(change -> resources.put(
+                        change, now.code().files().classesNaming(change.key().className())));
     }
 
     /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */
@@ -78,6 +86,29 @@ final class Evidence {
     /** The changes that the row ran, or that prepare a class which it uses. */
     Set<CodeChange> changesReaching(OwnGrowth row) {
         return reach.of(row.test().cost()).keySet();
+    }
+
+    /** The changed resources that the row's classes name, or else all, since a framework reads them for every row. */
+    List<CodeChange> resourcesOf(OwnGrowth row) {
+        List<CodeChange> named = resourcesNamedBy(row);
+        return named.isEmpty() ? changedResources() : named;
+    }
+
+    List<CodeChange> resourcesNamedBy(OwnGrowth row) {
+        return resources.keySet().stream()
+                .filter(change -> row.code().map(MethodKey::className).anyMatch(resources.get(change)::contains))
+                .toList();
+    }
+
+    List<CodeChange> changedResources() {
+        return List.copyOf(resources.keySet());
+    }
+
+    /** How many more instructions a library runs in all rows; empty if the baseline cannot tell. */
+    Optional<Long> growthOfLibrary(CodeChange jar) {
+        return Optional.of(baseline.code().costOf(jar.key()).instructions())
+                .filter(before -> before > 0 && wholeSuite)
+                .map(before -> selfCosts.getOrDefault(jar, Counts.ZERO).instructions() - before);
     }
 
     /** Whether any of those changes has a new call or allocation. */

@@ -1,11 +1,15 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
+import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
 import dev.postage.report.verdict.suite.Rerun;
@@ -25,6 +29,11 @@ import java.util.stream.Stream;
  * @param strict whether all growth that changed code explains fails
  */
 public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
+    /** The least growth in objects that gets a notice. */
+    private static final int NOTABLE_PERCENT = 1;
+
+    /** The same if it is less than one object in each run. */
+    private static final int NOTABLE_FRACTION_PERCENT = 5;
 
     /** The verdict on a suite that was checked against its strict limits. */
     public JudgedSuite apply(JudgedSuite checked) {
@@ -37,7 +46,8 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
         Evidence evidence = new Evidence(baseline, checked);
         JudgedSuite marked = checked.map(
                 row -> row.comparesOwnCost() && evidence.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
-        JudgedSuite small = CauseFinder.explain(marked.map(rerun::clear), evidence, GrowthSize.SMALL);
+        JudgedSuite notable = strict ? marked : marked.map(GateRule::withoutTrifles);
+        JudgedSuite small = CauseFinder.explain(notable.map(rerun::clear), evidence, GrowthSize.SMALL);
         if (strict && !baseline.format().hasWideLimits()) {
             return small;
         }
@@ -45,6 +55,19 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
                 marked.map(row -> WideLimits.check(row, checked.cost().metrics()));
         JudgedSuite large = CauseFinder.explain(widened.map(rerun::clear), evidence, GrowthSize.LARGE);
         return strict ? failOnBoth(large, small) : failOnLarge(large, small);
+    }
+
+    /** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */
+    private static JudgedTest withoutTrifles(JudgedTest row) {
+        return row.with(row.checks().stream().filter(check -> !isTrifle(check)).toList());
+    }
+
+    private static boolean isTrifle(LimitCheck check) {
+        double percent = 100 * (Severity.factor(check.actual(), check.before()).doubleValue() - 1);
+        return check.outcome() == LimitCheck.Outcome.BROKEN
+                && check.limit().origin() instanceof Origin.BuiltIn
+                && check.limit().measure().id() == Metric.BLOCKS
+                && percent < (Severity.added(check).doubleValue() < 1 ? NOTABLE_FRACTION_PERCENT : NOTABLE_PERCENT);
     }
 
     /** The default gate: large growth fails, and small growth in any other row is a notice. */

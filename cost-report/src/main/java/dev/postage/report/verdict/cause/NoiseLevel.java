@@ -9,6 +9,7 @@ import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
@@ -95,6 +96,7 @@ final class NoiseLevel {
                     double before = metric.of(code.costOf(method.getKey()));
                     // a method that no test ran may have run during set-up
                     return before > 0
+                            && !method.getKey().name().equals(MethodCode.LIBRARY)
                             && metric.of(method.getValue())
                                     > SIMILAR_WORK_FACTOR * before + test.meanBefore(metric) * test.runs();
                 });

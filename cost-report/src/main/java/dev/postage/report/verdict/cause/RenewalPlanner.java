@@ -43,6 +43,7 @@ public final class RenewalPlanner {
     private final Set<MethodKey> failed;
     private final Set<MethodKey> noticed;
     private final boolean hasNewRows;
+    private final boolean hasOtherResources;
 
     /** The instructions that all rows together have lost and gained. A row that did not run has lost all of them. */
     private double lost;
@@ -62,6 +63,7 @@ public final class RenewalPlanner {
                                 !strict || !(check.limit().origin() instanceof Origin.BuiltIn) || changes.isEmpty())));
         this.noticed = names(Stream.concat(judged.notices().stream(), judged.causes().stream())
                 .flatMap(notice -> notice.tests().stream()));
+        this.hasOtherResources = !baseline.changedResources(suite).isEmpty();
         this.hasNewRows = judged.tests().stream().anyMatch(test -> test.runsBefore() == 0);
     }
 
@@ -119,7 +121,11 @@ public final class RenewalPlanner {
         if (isAffected(test)) {
             return ofAffected(written, test);
         }
-        return isOutdated(test) ? Action.REWRITE : Action.KEEP;
+        // without this, a setting that saves queries could be reverted unnoticed
+        boolean movedByResource = hasOtherResources
+                && !moved(written, test, SuiteLimits.failing(test, suite.metrics()))
+                        .isEmpty();
+        return movedByResource || isOutdated(test) ? Action.REWRITE : Action.KEEP;
     }
 
     /** Whether the entry was measured in the same way, and for the same runs. */

@@ -17,7 +17,8 @@ final class RequestRules {
         EDITED("Waives a row that ran edited test code."),
         CONFIRMED_CHANGE("Counts growth beyond the noise of the requests if the row ran a change."),
         CHANGED_DECLARATION("Counts growth beyond that noise if the row uses a changed declaration."),
-        INDIRECT_CHANGE("Counts striking growth after an indirect change, such as one to set-up code.");
+        INDIRECT_CHANGE("Counts striking growth after an indirect change, such as one to set-up code."),
+        CHANGED_RESOURCE("Counts striking growth, or large growth beyond the noise, after a resource has changed.");
 
         final String description;
 
@@ -55,6 +56,11 @@ final class RequestRules {
             case CHANGED_DECLARATION ->
                 blameIf(grewClearly(row), () -> evidence.reach().declarationsUsedBy(row));
             case INDIRECT_CHANGE -> blameIf(grewStrikingly(row), evidence.reach()::indirect);
+            case CHANGED_RESOURCE ->
+                blameIf(
+                        grewStrikingly(row)
+                                || (size == GrowthSize.LARGE && size.isRepeatableIn(row) && grewClearly(row)),
+                        () -> evidence.resourcesOf(row));
         };
     }
 

@@ -33,12 +33,9 @@ record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<C
         List<OwnGrowth> grown = grown();
         boolean edited = isEditedMainCode();
         boolean doubled = selfGrowth.isPresent() && Blame.hasDoubled(change, selfGrowth.get());
-        // a library's added work may all be in the JDK, so only the very same cost clears it
-        boolean otherLibraryCode = change.kind() == CodeChange.Kind.LIBRARY
-                && selfGrowth.filter(growth -> growth.instructions() == 0).isEmpty();
         return (edited && ran && (doubled || isEvident()))
-                || (otherLibraryCode && ran && isEvident())
-                || ((edited || change.kind() == CodeChange.Kind.LIBRARY) && accountsFor(grown, 0.05));
+                || (change.kind() == CodeChange.Kind.LIBRARY && ran && isEvident())
+                || (edited && accountsFor(grown, 0.05));
     }
 
     /** Whether it may have made other code do more, as a lost cache or an initialiser that builds another collection does. */

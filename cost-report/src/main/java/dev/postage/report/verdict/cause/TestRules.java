@@ -8,6 +8,7 @@ import static dev.postage.report.verdict.cause.Finding.waiveIf;
 
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.Waiver;
 import java.util.Collection;
 import java.util.Collections;
@@ -37,7 +38,8 @@ final class TestRules {
         LONE_OUTLIER("Waives the only test that grew among many that ran no change, unless it grew tenfold."),
         CHANGED_DECLARATION("Counts growth far beyond the noise if the test uses a changed declaration."),
         INDIRECT_CHANGE("Counts a doubled cost after an indirect change, such as one to set-up code."),
-        SHARED_STATE("Counts tenfold growth if the test reads state that changed code may have written.");
+        SHARED_STATE("Counts tenfold growth if the test reads state that changed code may have written."),
+        CHANGED_RESOURCE("Counts more operations, or large growth far beyond the noise, after a resource has changed.");
 
         final String description;
 
@@ -101,6 +103,7 @@ final class TestRules {
             case CHANGED_DECLARATION -> blameIf(grewReliably(test, 0), () -> reach.declarationsUsedBy(test));
             case INDIRECT_CHANGE -> blameIf(grewReliably(test, UNLINKED_GROWTH_FACTOR), reach::indirect);
             case SHARED_STATE -> blameIf(grewReliably(test, LARGE_GROWTH_FACTOR), () -> reach.stateReadBy(test));
+            case CHANGED_RESOURCE -> blameIf(grewEnoughForResource(test), () -> evidence.resourcesOf(test));
         };
     }
 
@@ -143,14 +146,23 @@ final class TestRules {
     /** A large suite often has a test with an erratic cost, and most commits change some declaration or set-up code. */
     private boolean isLoneOutlier(OwnGrowth test) {
         return evidence.baseline().format().waivesOutliers()
-                && !reach.indirect().isEmpty()
+                && !(reach.indirect().isEmpty() && evidence.changedResources().isEmpty())
+                && evidence.resourcesNamedBy(test).isEmpty()
                 && statistics.isLoneOutlier(test)
                 && !test.breaksLimitOnOperations()
                 && test.largestGrowth() < LARGE_GROWTH_FACTOR;
     }
 
+    /** A resource may affect any test, so it would get the blame for all noise if small growth counted. */
+    private boolean grewEnoughForResource(OwnGrowth test) {
+        double least = test.test().cost().dependsOnTiming()
+                ? UNLINKED_GROWTH_FACTOR
+                : NoiseThresholds.MODERATE_GROWTH_PERCENT / 100.0;
+        return grewReliably(test, test.breaksLimitOnOperations() ? 0 : least);
+    }
+
     /** Whether it grew far beyond the noise, by at least this multiple of its cost, and not just in metrics that follow timing. */
-    private boolean grewReliably(OwnGrowth test, int factor) {
+    private boolean grewReliably(OwnGrowth test, double factor) {
         return size.isRepeatableIn(test) && evidence.noise().isFarExceededBy(test, factor);
     }
 

@@ -10,9 +10,17 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.accept.AcceptLine;
 import dev.postage.report.verdict.accept.Acceptance;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The costs that commit messages have accepted, and the lines that would accept the others. */
 public final class AcceptSections {
@@ -22,29 +30,43 @@ public final class AcceptSections {
     public static List<Section> of(ReportDocument report) {
         List<Acceptance> all = new Account(report).acceptances();
         Content accepted = new Content();
-        all.stream().filter(Acceptance::accepted).forEach(each -> accepted.add(sentence(each, " is within the ")));
+        byLine(all.stream().filter(Acceptance::accepted))
+                .forEach(each -> accepted.add(sentence(each, " is within the ")));
         List<Acceptance> open = all.stream().filter(each -> !each.accepted()).toList();
+        Content offer = all.isEmpty() ? LimitOptions.offer(report) : open.isEmpty() ? new Content() : offer(open);
         return List.of(
                 accepted.toSection("Accepted costs", Tone.WARNING, Prominence.DECISION),
-                (open.isEmpty() ? new Content() : offer(open)).toUntitledSection("How to accept", Prominence.DECISION));
+                offer.toUntitledSection("How to accept", Prominence.DECISION));
     }
 
     private static Content offer(List<Acceptance> open) {
         Content content = new Content();
-        open.stream()
-                .filter(each -> each.given().isPresent())
+        byLine(open.stream().filter(each -> each.given().isPresent()))
                 .forEach(each -> content.add(sentence(each, " exceeds the ")));
-        String what = open.size() == 1 ? "this line" : "these lines, one for each change that adds to it,";
+        Collection<List<Acceptance>> lines = byLine(open.stream());
+        String what = lines.size() == 1 ? "this line" : "these lines, one for each change that adds to it,";
         return content.paragraph("If this growth is intended, add " + what + " to a commit message:")
-                .add(new Block.Verbatim(open.stream()
-                        .map(each -> PlainText.printable(AcceptLine.KEY + ": " + each.cause() + " " + each.suggested()))
+                .add(new Block.Verbatim(lines.stream()
+                        .map(each -> PlainText.printable(AcceptLine.KEY + ": "
+                                + AcceptLine.list(
+                                        each.stream().map(Acceptance::cause).toList()) + " "
+                                + each.get(0).suggested()))
                         .toList()));
     }
 
-    private static Block sentence(Acceptance cost, String verb) {
+    private static Collection<List<Acceptance>> byLine(Stream<Acceptance> causes) {
+        return causes.collect(Collectors.groupingBy(
+                        each -> each.partOf().orElse(each.cause()), LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private static Block sentence(List<Acceptance> line, String verb) {
+        Acceptance cost = Collections.max(
+                line, Comparator.comparing(each -> Severity.factor(each.now(), Optional.of(each.before()))));
+        String others = line.size() == 1 ? "" : ", with " + PlainText.counted(line.size() - 1, "related change") + ",";
         Acceptance.Given given = cost.given().orElseThrow();
         return new Block.Paragraph(Text.code(cost.cause())
-                .then(verb + given.ceiling() + " that commit " + given.commit() + " accepts: "
+                .then(others + verb + given.ceiling() + " that commit " + given.commit() + " accepts: "
                         + MetricWords.change(cost.metric(), cost.before(), cost.now())
                         + (cost.row().equals(cost.cause()) ? "" : " in " + cost.row())));
     }

@@ -17,7 +17,6 @@ import dev.postage.report.verdict.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** What to do after a breach, in the terms of the command or test that found it. */
 public final class Advice {
@@ -30,45 +29,17 @@ public final class Advice {
         String renewal = measured.comesFromTest()
                 ? "update the baseline with -Dpostage.cost=save-baseline"
                 : "save baseline " + measured.judgement().baselineName() + " again";
-        Function<Limit, String> allowance = limit -> limit.complexity().isPresent()
-                ? allowClass(measured, limit)
-                : "let each metric grow by some amount N, as in --limit '*:"
-                        + limit.measure().displayName() + "<=+0%+N'";
-        return toAccept(
-                report,
-                broken,
-                report.upgrade().isPresent() ? allowance : limit -> renewal,
-                measured.comesFromTest() ? " in @MessageCost" : "");
-    }
-
-    private static String allowClass(Measured measured, Limit limit) {
-        List<LimitCheck> broken = Breaches.ranked(measured);
-        Complexity actual = broken.stream()
-                .filter(check -> check.limit().equals(limit))
-                .flatMap(check -> check.classes().stream())
-                .map(LimitCheck.Classes::actual)
-                .findFirst()
-                .orElse(Complexity.EXPONENTIAL);
-        return (broken.size() == 1 ? "allow it with" : "replace each broken limit, as in") + " --limit '*:"
-                + limit.measure().displayName() + "<=" + actual.key() + "'";
+        return toAccept(report, broken, renewal, measured.comesFromTest() ? " in @MessageCost" : "");
     }
 
     /** How to accept the growth of a report's suites, given their broken limits in the order shown. */
     public static Optional<String> toAcceptSuites(ReportDocument report, List<TestSuite.Check> shown) {
         List<Limit> broken =
                 shown.stream().flatMap(check -> check.limit().stream()).toList();
-        if (report.upgrade().isPresent()) {
-            // a limit for '*' would loosen the gate for every other test too
-            return toAccept(
-                    report,
-                    broken,
-                    limit -> "allow it with --limit 'TEST:" + limit.measure().displayName() + "<=+N%'",
-                    "");
-        }
         // a save only rewrites the entries that break the limits which it is given
         boolean own =
                 broken.stream().anyMatch(limit -> limit.needsBaseline() && !(limit.origin() instanceof Origin.BuiltIn));
-        return toAccept(report, broken, limit -> "save the baseline again" + (own ? " with the same --limit" : ""), "");
+        return toAccept(report, broken, "save the baseline again" + (own ? " with the same --limit" : ""), "");
     }
 
     /** No option sets the limit on a suite's background threads. */
@@ -78,19 +49,18 @@ public final class Advice {
     }
 
     /** Empty if {@code AcceptSections} says it all. */
-    private static Optional<String> toAccept(
-            ReportDocument report, List<Limit> broken, Function<Limit, String> acceptGrowth, String place) {
+    private static Optional<String> toAccept(ReportDocument report, List<Limit> broken, String renewal, String place) {
         if (!new Account(report).acceptances().isEmpty()) {
             return Optional.of("A commit message cannot accept a cost above a fixed limit. Change that limit" + place
                             + ".")
                     .filter(any -> !broken.stream().allMatch(Limit::needsBaseline));
         }
         List<String> steps = new ArrayList<>();
-        broken.stream()
-                .filter(Limit::needsBaseline)
-                .findFirst()
-                .map(acceptGrowth)
-                .ifPresent(steps::add);
+        if (report.upgrade().isEmpty() && broken.stream().anyMatch(Limit::needsBaseline)) {
+            steps.add(renewal);
+        } else if (place.isEmpty() && !broken.isEmpty() && broken.stream().allMatch(Limit::needsBaseline)) {
+            return Optional.empty();
+        }
         if (steps.isEmpty() || !broken.stream().allMatch(Limit::needsBaseline)) {
             boolean onClasses = !broken.isEmpty()
                     && broken.stream()

@@ -10,8 +10,12 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.Breaches;
 import dev.postage.report.document.text.GrowthFormatter;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.LargeGrowth;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The large growth that the limits of no row have caught: in startup, in the remainder, or in a metric without a limit. */
 public final class GrowthSections {
@@ -34,26 +38,41 @@ public final class GrowthSections {
 
     /** The growth outside the rows of all suites that fails, or else that which does not. */
     public static Content ofSuites(ReportDocument report, boolean failing) {
-        Content content = new Content();
+        // modules that run the same changed code would otherwise each repeat its notice
+        Map<Object, List<Text>> byCause = new LinkedHashMap<>();
         for (TestSuite suite : report.suites()) {
-            content.add(items(
-                    suite.label()
-                            .filter(any -> report.suites().size() > 1)
-                            .map(label -> label + ": ")
-                            .orElse(""),
-                    suite.checked().outside().stream()
-                            .filter(growth -> growth.fails() == failing)
-                            .toList()));
+            String label = suite.label()
+                    .filter(any -> report.suites().size() > 1)
+                    .map(name -> name + ": ")
+                    .orElse("");
+            List<LargeGrowth> all = suite.checked().outside().stream()
+                    .filter(growth -> growth.fails() == failing)
+                    .toList();
+            for (List<LargeGrowth> grown : GrowthFormatter.byPart(all)) {
+                LargeGrowth first = grown.get(0);
+                Object cause = List.of(first.part(), failing || first.site().isEmpty() ? label : first.site());
+                byCause.computeIfAbsent(cause, any -> new ArrayList<>()).add(item(label, grown));
+            }
         }
-        return content;
+        return new Content()
+                .items(byCause.values().stream()
+                        .map(same -> same.size() == 1
+                                ? same.get(0)
+                                : same.get(0)
+                                        .then(" It also affects " + PlainText.counted(same.size() - 1, "other suite")
+                                                + "."))
+                        .toList());
     }
 
     private static Content items(String label, List<LargeGrowth> all) {
         return new Content()
                 .items(GrowthFormatter.byPart(all).stream()
-                        .map(grown ->
-                                Text.of(label + GrowthFormatter.sentence(grown)).then(site(grown.get(0))))
+                        .map(grown -> item(label, grown))
                         .toList());
+    }
+
+    private static Text item(String label, List<LargeGrowth> grown) {
+        return Text.of(label + GrowthFormatter.sentence(grown)).then(site(grown.get(0)));
     }
 
     private static Text site(LargeGrowth growth) {

@@ -1,6 +1,7 @@
 package dev.postage.report.document.section.suite;
 
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ReportDocument;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tests of all suites that broke a limit, each under the change in the code that explains it. */
@@ -165,12 +167,23 @@ public final class SuiteFailures {
     }
 
     private static Content alternatives(Cause cause) {
-        List<String> names =
-                cause.alternatives().stream().map(CauseFormatter::name).toList();
-        return names.isEmpty()
-                ? new Content()
-                : new Content()
-                        .paragraph("Also changed, but less likely the cause: "
-                                + PlainText.abridged(names, ", ", MAX_ALTERNATIVES, "change"));
+        Map<String, List<String>> names = cause.alternatives().stream()
+                .collect(Collectors.groupingBy(
+                        other -> relation(other, cause.code()),
+                        LinkedHashMap::new,
+                        Collectors.mapping(CauseFormatter::name, Collectors.toList())));
+        Content content = new Content();
+        names.forEach((relation, all) ->
+                content.paragraph(relation + ": " + PlainText.abridged(all, ", ", MAX_ALTERNATIVES, "change")));
+        return content;
+    }
+
+    private static String relation(ChangedCode other, ChangedCode cause) {
+        if (other.kind() == CodeChange.Kind.RESOURCE) {
+            return "Resources that have also changed";
+        }
+        return other.kind() == CodeChange.Kind.LIBRARY && other.subject().equals(cause.subject())
+                ? "Upgraded with it"
+                : "Also changed, but less likely the cause";
     }
 }

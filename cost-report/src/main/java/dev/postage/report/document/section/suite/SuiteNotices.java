@@ -1,6 +1,6 @@
 package dev.postage.report.document.section.suite;
 
-import dev.postage.report.document.ChangedCode;
+import dev.postage.report.cost.code.JarFamily;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.TestSuite.Cause;
 import dev.postage.report.document.layout.Block;
@@ -16,14 +16,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The changes that made tests more expensive without failing them, in all suites of a report. */
 public final class SuiteNotices {
     private static final int MAX_BRIEF = 5;
 
     private final List<TestSuite> suites;
-    private final Map<ChangedCode, Cause> notices = new LinkedHashMap<>();
-    private final Map<ChangedCode, List<SuiteTables.CheckRow>> rows = new HashMap<>();
+    private final Map<String, Cause> notices = new LinkedHashMap<>();
+    private final Map<String, List<SuiteTables.CheckRow>> rows = new HashMap<>();
 
     public SuiteNotices(List<TestSuite> suites) {
         this.suites = suites;
@@ -34,21 +36,30 @@ public final class SuiteNotices {
         SuiteTables tables = new SuiteTables(suite);
         String label = suites.size() > 1 ? suite.withLabel("") : "";
         for (Cause notice : suite.notices()) {
-            notices.merge(notice.code(), notice, SuiteFailures::merged);
-            List<SuiteTables.CheckRow> checks = rows.computeIfAbsent(notice.code(), code -> new ArrayList<>());
+            notices.merge(notice.code().subject(), notice, SuiteFailures::merged);
+            List<SuiteTables.CheckRow> checks =
+                    rows.computeIfAbsent(notice.code().subject(), code -> new ArrayList<>());
             suite.exceeded(notice).forEach(check -> checks.add(tables.row(check, label)));
         }
     }
 
     /** One sentence for each of the first few changes, with the largest growth. An upgrade has no baseline to save. */
     public Section brief(boolean upgrade) {
+        Set<String> accepted = suites.stream()
+                .flatMap(suite -> suite.checked().acceptances().stream())
+                .map(cost -> JarFamily.of(cost.cause()))
+                .collect(Collectors.toSet());
+        // an accepted cause has a sentence of its own
+        List<Cause> news = notices.values().stream()
+                .filter(notice -> !accepted.contains(notice.code().subject()))
+                .toList();
         Content content = new Content()
-                .items(notices.values().stream()
+                .items(news.stream()
                         .limit(MAX_BRIEF)
                         .map(notice -> headline(notice).then(largest(notice)))
                         .toList());
-        if (notices.size() > MAX_BRIEF) {
-            content.paragraph(Content.andMore(notices.size() - MAX_BRIEF, "change"));
+        if (news.size() > MAX_BRIEF) {
+            content.paragraph(Content.andMore(news.size() - MAX_BRIEF, "change"));
         }
         if (!notices.isEmpty() && !upgrade) {
             content.paragraph("To accept this growth, save the baseline again.");
@@ -70,7 +81,7 @@ public final class SuiteNotices {
     }
 
     private String largest(Cause notice) {
-        return rows.get(notice.code()).stream()
+        return rows.get(notice.code().subject()).stream()
                 .map(SuiteTables.CheckRow::check)
                 .min(SuiteTables.LARGEST_CHANGE_FIRST)
                 .flatMap(check -> check.baseline()

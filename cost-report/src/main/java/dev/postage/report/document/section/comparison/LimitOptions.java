@@ -1,0 +1,84 @@
+package dev.postage.report.document.section.comparison;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
+import dev.postage.report.verdict.accept.Ceiling;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The {@code --limit} options that accept all growth of an upgrade, ready to be pasted into a shell. */
+final class LimitOptions {
+    /** A limit for {@code *} loosens every row, so it is only offered if more than this many have grown. */
+    private static final int MAX_NAMED = 2;
+
+    private LimitOptions() {}
+
+    /** Empty unless the report is that of an upgrade, and breaks a limit on growth. */
+    static Content offer(ReportDocument report) {
+        Map<String, List<LimitCheck>> rows = report.upgrade().isPresent() ? limitsOnGrowth(report) : Map.of();
+        List<String> grown = rows.keySet().stream()
+                .filter(row -> broken(rows.get(row)).findAny().isPresent())
+                .toList();
+        if (grown.isEmpty()) {
+            return new Content();
+        }
+        List<LimitCheck> all = rows.values().stream().flatMap(List::stream).toList();
+        Stream<String> options = grown.size() > MAX_NAMED
+                ? options("*", all)
+                : grown.stream().flatMap(row -> options(row, rows.get(row)));
+        boolean own = broken(all).anyMatch(check -> check.limit().origin() instanceof Origin.CommandLine);
+        return new Content()
+                .paragraph("If this growth is intended, "
+                        + (own ? "replace each broken --limit with:" : "add this to the command:"))
+                .add(new Block.Verbatim(List.of(options.distinct().collect(Collectors.joining(" ")))));
+    }
+
+    /** Without those of cost tests, which no option reaches. */
+    private static Map<String, List<LimitCheck>> limitsOnGrowth(ReportDocument report) {
+        Map<String, List<LimitCheck>> rows = new LinkedHashMap<>();
+        report.measured().stream()
+                .filter(measured -> !measured.comesFromTest())
+                .forEach(measured -> rows.put(
+                        measured.name(), new ArrayList<>(measured.judgement().limits())));
+        report.suites().stream()
+                .flatMap(suite -> suite.limits().stream())
+                .forEach(check -> check.asLimitCheck()
+                        .ifPresent(rows.computeIfAbsent(check.name(), name -> new ArrayList<>())::add));
+        rows.values()
+                .forEach(checks -> checks.removeIf(check -> !check.limit().needsBaseline()
+                        || (check.before().isEmpty() && check.classes().isEmpty())));
+        return rows;
+    }
+
+    private static Stream<String> options(String row, List<LimitCheck> checks) {
+        // a wildcard stands in for whatever a shell or a terminal might change
+        String pattern = row.replaceAll("[^ -~]|'", "*");
+        return broken(checks)
+                .map(LimitCheck::limit)
+                .distinct()
+                .map(limit -> "--limit '" + pattern + ":" + limit.measure().displayName() + "<=" + bound(limit, checks)
+                        + "'");
+    }
+
+    /** The option also replaces the limits of rows that pass, so it must cover their growth too. */
+    private static String bound(Limit limit, List<LimitCheck> checks) {
+        List<LimitCheck> replaced = checks.stream()
+                .filter(check -> check.limit().measure().equals(limit.measure())
+                        && check.classes().isPresent() == limit.complexity().isPresent())
+                .toList();
+        Ceiling ceiling = replaced.stream().map(Ceiling::above).reduce(Ceiling.NONE, Ceiling::max);
+        return limit.complexity().isPresent() ? ceiling.complexity().key() : ceiling.toString();
+    }
+
+    private static Stream<LimitCheck> broken(List<LimitCheck> checks) {
+        return checks.stream().filter(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.postage.report.verdict.accept;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Groups the causes that seem to be one change. Their line names each of them, so it accepts no other cause. */
+final class RelatedCauses {
+    /** So many causes in one class, or methods of one name, are no coincidence. */
+    private static final int MIN_ALIKE = 3;
+
+    private static final Pattern MEMBER = Pattern.compile("^([\\w.$]+)[#.]([\\w<>]+).*");
+
+    private RelatedCauses() {}
+
+    /** Causes belong together if they add to the same row or are named alike. Each group keeps their order. */
+    static List<List<String>> groups(List<String> causes, Map<String, List<Excess>> growth) {
+        List<String> listable = causes.stream().filter(AcceptLine::canList).toList();
+        Map<Excess, List<String>> byExcess = new HashMap<>();
+        listable.forEach(cause -> growth.get(cause)
+                .forEach(excess -> byExcess.computeIfAbsent(excess, any -> new ArrayList<>())
+                        .add(cause)));
+        Map<String, String> group = new HashMap<>();
+        causes.forEach(cause -> group.put(cause, cause));
+        Stream.of(
+                        byExcess.values().stream(),
+                        alike(listable.stream(), "$1"),
+                        alike(listable.stream().filter(cause -> cause.contains("#")), "$2"))
+                .flatMap(links -> links)
+                .distinct()
+                .forEach(linked -> {
+                    List<String> joined = linked.stream().map(group::get).toList();
+                    group.replaceAll((cause, old) -> joined.contains(old) ? joined.get(0) : old);
+                });
+        return List.copyOf(
+                causes.stream().collect(Collectors.groupingBy(group::get)).values());
+    }
+
+    private static Stream<List<String>> alike(Stream<String> causes, String part) {
+        return causes
+                .collect(Collectors.groupingBy(cause -> MEMBER.matcher(cause).replaceFirst(part)))
+                .values()
+                .stream()
+                .filter(group -> group.size() >= MIN_ALIKE);
+    }
+}
