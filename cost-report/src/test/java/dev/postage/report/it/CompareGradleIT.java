@@ -82,7 +82,7 @@ final class CompareGradleIT {
     @Test
     void blamesTheResourcesOfAProjectAndOfItsSiblingsJar() throws Exception {
         String repeat = "var in = Till.class.getResourceAsStream(\"/%s\");"
-                + " for (int i = in == null ? 1 : new java.util.Scanner(in).nextInt(); i > 0; i--) Till.add();";
+                + " for (int i = in == null ? 1 : new java.util.Scanner(in).nextInt(); i > 0; i--) String.valueOf(i);";
         shop.test("app", "test", "TillTest", repeat.formatted("core.txt"));
         shop.test("tool", "test", "TillTest", repeat.formatted("tool.txt"));
         shop.write("core/src/main/resources/core.txt", "1");
