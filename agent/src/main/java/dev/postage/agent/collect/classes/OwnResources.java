@@ -2,6 +2,7 @@ package dev.postage.agent.collect.classes;
 
 import dev.postage.agent.counts.BuildOutput;
 import dev.postage.agent.counts.OwnResource;
+import dev.postage.agent.library.BuildMetadata;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -167,21 +168,8 @@ public final class OwnResources {
                 || opened.size() >= MAX_OPENED;
     }
 
-    /** Leaves out code, what compilers derive from it, and descriptions of the build. */
     private static boolean isResource(String name) {
-        for (String ending : List.of(
-                ".kotlin_module",
-                ".tasty",
-                "/jandex.idx",
-                "/MANIFEST.MF",
-                "/build-info.properties",
-                "/git.properties",
-                "/git.json")) {
-            if (("/" + name).endsWith(ending)) {
-                return false;
-            }
-        }
-        return !isCode(name) && !name.startsWith("META-INF/maven/");
+        return !isCode(name) && !BuildMetadata.includes(name);
     }
 
     private static String slashed(File file) {
