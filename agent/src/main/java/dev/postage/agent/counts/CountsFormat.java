@@ -57,6 +57,8 @@ package dev.postage.agent.counts;
  *   22    inclusive    for each point of block 9, and then for its details in block 20: count, then count x (method,
  *                      entries, instructions, blocks, count, then count x (event text, number)). Methods are numbered
  *                      from 0 as they appear, and a new number is followed by three texts. Left out if all are empty
+ *   23    resources    count, then count x (name text, 0 if it was not read or else its digest plus 1). Comes after
+ *                      all other blocks that add to block 18; left out if resources were not recorded
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -110,8 +112,10 @@ final class CountsFormat {
     static final int ONE_TIME = 21;
     static final int INCLUSIVE = 22;
 
+    static final int RESOURCES = 23;
+
     /** Raise it with each new type of block; the property tests then demand files that have one. */
-    static final int LAST_TYPE = INCLUSIVE;
+    static final int LAST_TYPE = RESOURCES;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

@@ -1,7 +1,7 @@
 package dev.postage.report.document;
 
+import dev.postage.report.cost.code.JarFamily;
 import dev.postage.report.verdict.LargeGrowth;
-import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.accept.AcceptLine;
@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Shows the growth in a report to an {@link Acceptor}, and writes its decisions into a copy of the report. */
@@ -40,7 +41,21 @@ public final class AcceptedReport {
                 .filter(method -> method.fails() && !causes.contains(method.cause()))
                 .toList();
         this.acceptor =
-                new Acceptor(Stream.concat(ofRows.stream(), doubled.stream().map(ChangedMethod::excess)), lines);
+                new Acceptor(Stream.concat(ofRows.stream(), doubled.stream().map(ChangedMethod::excess)), lines, upgrades(report));
+    }
+
+    /** A family of jars is one upgrade. If the build names only one that has changed, it has brought all the others. */
+    private static UnaryOperator<String> upgrades(ReportDocument report) {
+        Map<String, Boolean> named = new HashMap<>();
+        report.upgrade().stream()
+                .flatMap(upgrade -> upgrade.jars().stream())
+                .forEach(jar -> jar.after()
+                        .ifPresent(version -> named.merge(
+                                JarFamily.of(jar.artifact() + "-" + version + ".jar"),
+                                jar.named(),
+                                Boolean::logicalOr)));
+        List<String> direct = named.keySet().stream().filter(named::get).toList();
+        return name -> direct.size() == 1 && named.containsKey(JarFamily.of(name)) ? direct.get(0) : JarFamily.of(name);
     }
 
     /** The lines that name no cause of a broken limit on growth. */
@@ -126,10 +141,8 @@ public final class AcceptedReport {
         Map<Record, Excess> all = new LinkedHashMap<>();
         Map<TestSuite.TestName, List<String>> causes = causes(suite);
         for (TestSuite.Check check : suite.limits(Outcome.BROKEN)) {
-            check.limit()
-                    .filter(Limit::needsBaseline)
-                    .map(limit ->
-                            new LimitCheck(limit, check.actual(), check.baseline(), check.allowed(), Outcome.BROKEN))
+            check.asLimitCheck()
+                    .filter(broken -> broken.limit().needsBaseline())
                     .map(broken -> new Excess(check.name(), causes.getOrDefault(check.test(), List.of()), broken))
                     .ifPresent(excess -> all.put(check, excess));
         }

@@ -62,7 +62,7 @@ public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
                     type.name(), type, (other, own) -> changed.test(SourceNames.stable(type.name())) ? own : other));
         }
         return new Edits(
-                new SavedCode(Collections.emptySortedMap(), new Inventory(all, true)),
+                new SavedCode(Collections.emptySortedMap(), new Inventory(all, true, MainResources.UNKNOWN)),
                 ProjectCode.ofBuild(List.copyOf(compiled.values())));
     }
 
