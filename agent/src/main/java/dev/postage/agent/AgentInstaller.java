@@ -20,6 +20,7 @@ import dev.postage.agent.cache.StartupJarWriter;
 import dev.postage.agent.collect.ExitWriter;
 import dev.postage.agent.collect.HandlerRows;
 import dev.postage.agent.collect.HookRunner;
+import dev.postage.agent.collect.InnerHandlers;
 import dev.postage.agent.collect.InvocationCosts;
 import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.collect.RequestCosts;
@@ -43,6 +44,7 @@ import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
 import dev.postage.agent.instrument.plan.TestMethods;
 import dev.postage.agent.library.LibraryCheck;
+import dev.postage.agent.library.handler.WatchedCode;
 import dev.postage.agent.library.request.Hooks;
 import dev.postage.agent.library.request.RowsVersion;
 import dev.postage.agent.options.AgentOptions;
@@ -118,15 +120,19 @@ final class AgentInstaller {
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
         LiveMemoryRecorder memory = new LiveMemoryRecorder(
                 instrumentation, options.retained(), options.dumps(), options.expected(), List.of(BootClasses.names()));
-        ClassOrigins origins = new ClassOrigins();
+        RowsVersion rows = new RowsVersion(options.rowsVersion());
+        boolean splitsRows = rows.splitsRows() && options.requests() && options.apart() && !options.pinned();
+        WatchedCode watched = new WatchedCode(splitsRows, options.own());
+        ClassOrigins origins = new ClassOrigins(watched);
         InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage, origins);
         if (options.apart() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {
             AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
         }
         LibraryCheck libraries = new LibraryCheck(options.pinned());
-        RowsVersion rows = new RowsVersion(options.rowsVersion());
+
         PostageRequests.followsAnswers = rows.followsAnswers();
         PostageRequests.findsHandlers = rows.findsHandlers();
+        PostageRequests.splitsRows = splitsRows;
         PostageHandlers.starting = options.requestThreads();
         Optional<Hooks> hooks = options.requests()
                 ? Optional.of(new Hooks(options.requestThreads(), options.rowsVersion(), libraries))
@@ -138,14 +144,22 @@ final class AgentInstaller {
             Optional<HandlerRows> handlers = options.own().isPresent()
                     ? Optional.of(new HandlerRows(requests, options.own().get(), options.requestThreads()))
                     : Optional.empty();
-            PostageRequests.track(new HookRunner(hooks.get(), requests, handlers, points, libraries, coverage));
+            PostageRequests.track(new HookRunner(
+                    hooks.get(),
+                    requests,
+                    handlers,
+                    new InnerHandlers(watched, registry, origins),
+                    points,
+                    libraries,
+                    coverage));
         }
         DeliveryPoints deliveries = new DeliveryPoints(
                 options.deliveries(),
                 options.inside(),
                 new TestMethods(options.apart(), options.tests()),
                 hooks,
-                options.own());
+                options.own(),
+                watched);
         ClassInstrumenter instrumenter = new ClassInstrumenter(
                 deliveries, unit, options.layout(unit), options.timed(), options.tracksContacts(), probes);
         ConstantPatcher patcher = options.pinned() ? ConstantPatcher.on() : ConstantPatcher.off();

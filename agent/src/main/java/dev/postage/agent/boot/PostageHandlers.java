@@ -69,7 +69,36 @@ public final class PostageHandlers {
         }
     }
 
-    /** Null if the method has not been called outside a request yet. */
+    /**
+     * A method is entered to which a router could dispatch a request.
+     *
+     * @param self null in a static method
+     */
+    public static void dispatched(Object self, String method, String descriptor, int classNumber, int number) {
+        PostageThread state = PostageRequests.serving && !starting ? PostageRequests.counting() : null;
+        PostageRequest request = state == null ? null : state.request();
+        if (request == null || state.currentInvocation.oneTimeDepth > 0) {
+            return;
+        }
+        PostageHandler handler = find(classNumber, number);
+        if (handler == null || (handler.rejectedAt & (1 << request.handlersEntered)) == 0) {
+            PostageThreads.silence();
+            try {
+                PostageRequests.hooks.dispatched(state, self, method, descriptor, classNumber, number);
+            } finally {
+                PostageThreads.endSilence();
+            }
+        }
+    }
+
+    /** Whether the current thread, which may be muted, works for a request that has entered a handler. */
+    public static boolean isHandling() {
+        PostageRequest request =
+                PostageRequests.serving ? PostageThreads.current().primary().request() : null;
+        return request != null && request.handlersEntered > 0;
+    }
+
+    /** Null if no call of the method has been examined yet. */
     public static PostageHandler find(int classNumber, int number) {
         PostageHandler[][] all = known;
         PostageHandler[] ofClass = classNumber < all.length ? all[classNumber] : null;

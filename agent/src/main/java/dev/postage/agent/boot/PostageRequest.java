@@ -9,6 +9,9 @@ public abstract class PostageRequest {
     /** Whether it is a call of a {@linkplain PostageHandlers handler} that no framework has announced. It then hides no other request. */
     public boolean guessed;
 
+    /** How many different handlers it has entered; less than 32. */
+    public volatile int handlersEntered;
+
     /** Whether its response is still being produced. Until that ends, it keeps all its callbacks. */
     protected volatile boolean streaming;
 

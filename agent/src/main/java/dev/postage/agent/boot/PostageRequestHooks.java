@@ -29,6 +29,10 @@ public abstract class PostageRequestHooks {
     protected abstract void entersHandler(
             PostageThread state, Object self, Object message, String method, boolean task, int classNumber, int number);
 
+    /** Such a method is entered inside a request. The parameters are those of {@link PostageHandlers#dispatched}. */
+    protected abstract void dispatched(
+            PostageThread state, Object self, String method, String descriptor, int classNumber, int number);
+
     /** The handler with which the thread's innermost slice began returns or throws. */
     protected abstract void leavesHandler(PostageThread state, boolean thrown);
 }

@@ -14,6 +14,9 @@ public final class PostageRequests {
     /** Whether a lambda listener gets a row. */
     public static boolean findsHandlers;
 
+    /** Whether the handlers inside a request can get rows. */
+    public static boolean splitsRows;
+
     /** Whether any request has begun. */
     public static boolean serving;
 

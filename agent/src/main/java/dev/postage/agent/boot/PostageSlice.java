@@ -16,6 +16,9 @@ public final class PostageSlice extends PostageExecution {
 
     int handlerDepth;
 
+    /** One bit for each of its request's handlers that it has entered. */
+    public int enteredHandlers;
+
     /** Whether the request has started the thread. */
     public boolean wholeThread;
 

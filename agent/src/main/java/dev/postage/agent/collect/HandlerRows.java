@@ -49,7 +49,8 @@ public final class HandlerRows {
         Handler handler = (Handler) PostageHandlers.find(classNumber, number);
         if (handler == null) {
             boolean lambda = HandlerNames.isLambda(self.getClass().getName());
-            handler = add(classNumber, number, callers.makeHandler(method, task, callersOf(method, lambda)));
+            boolean accepted = callers.makeHandler(method, task, callersOf(method, lambda));
+            handler = (Handler) add(classNumber, number, new Handler(accepted));
         }
         // without the end of the startup to go by, only a second call shows that it is called again and again
         if (!handler.accepted || !(handler.returned || (underLoad && !task))) {
@@ -65,15 +66,16 @@ public final class HandlerRows {
         }
     }
 
-    private synchronized Handler add(int classNumber, int number, boolean accepted) {
+    /** Records a method, unless another thread has done so. Returns the record that counts. */
+    static synchronized PostageHandler add(int classNumber, int number, PostageHandler handler) {
         if (PostageHandlers.find(classNumber, number) == null) {
-            PostageHandlers.add(classNumber, number, new Handler(accepted));
+            PostageHandlers.add(classNumber, number, handler);
         }
-        return (Handler) PostageHandlers.find(classNumber, number);
+        return PostageHandlers.find(classNumber, number);
     }
 
     /** Leaves out the agent's frames, and those of the method and its bridge. A lambda's class has no frame in a stack trace. */
-    private static List<StackTraceElement> callersOf(String method, boolean lambda) {
+    static List<StackTraceElement> callersOf(String method, boolean lambda) {
         StackTraceElement[] stack = new Throwable().getStackTrace();
         int first = 0;
         while (first < stack.length && !stack[first].getClassName().equals(PostageHandlers.class.getName())) {

@@ -18,6 +18,7 @@ public final class HookRunner extends PostageRequestHooks {
     private final Hooks hooks;
     private final RequestCosts requests;
     private final Optional<HandlerRows> handlers;
+    private final InnerHandlers inner;
     private final InvocationCosts invocations;
     private final LibraryCheck libraries;
     private final CoverageLog coverage;
@@ -26,12 +27,14 @@ public final class HookRunner extends PostageRequestHooks {
             Hooks hooks,
             RequestCosts requests,
             Optional<HandlerRows> handlers,
+            InnerHandlers inner,
             InvocationCosts invocations,
             LibraryCheck libraries,
             CoverageLog coverage) {
         this.hooks = hooks;
         this.requests = requests;
         this.handlers = handlers;
+        this.inner = inner;
         this.invocations = invocations;
         this.libraries = libraries;
         this.coverage = coverage;
@@ -151,6 +154,16 @@ public final class HookRunner extends PostageRequestHooks {
             int number) {
         try {
             handlers.orElseThrow().enters(state, self, message, method, task, classNumber, number);
+        } catch (RuntimeException | Error e) {
+            failed(e);
+        }
+    }
+
+    @Override
+    protected void dispatched(
+            PostageThread state, Object self, String method, String descriptor, int classNumber, int number) {
+        try {
+            inner.enters(state, self, method, descriptor, classNumber, number);
         } catch (RuntimeException | Error e) {
             failed(e);
         }

@@ -37,7 +37,7 @@ public final class RequestCosts {
     final RequestThreads threads;
     final TestSlices tests;
     private final BackgroundCosts background;
-    private final boolean rowsAsThreads;
+    final boolean rowsAsThreads;
     private final LiveSnapshots snapshots;
 
     /** Tasks tend to need far fewer pages than the slices that begin requests. */
@@ -93,6 +93,13 @@ public final class RequestCosts {
         }
         if (suspends || (state.request() != null && !state.request().guessed)) {
             endStartup();
+            // under load, a row needs counters of its own, which a nested point lacks
+            if (rowsAsThreads
+                    && PostageRequests.splitsRows
+                    && !PostageHandlers.starting
+                    && state.request() instanceof TrackedRequest request) {
+                request.enters(state.requestSlice, point.name(), true);
+            }
             return false;
         }
         begin(state, point.kind, point);

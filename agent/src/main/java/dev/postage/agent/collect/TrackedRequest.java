@@ -1,10 +1,13 @@
 package dev.postage.agent.collect;
 
+import static dev.postage.agent.collect.totals.InvocationCost.sum;
+
 import dev.postage.agent.boot.PostageRequest;
 import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.collect.rows.HandlerShares;
 import dev.postage.agent.collect.rows.InvocationStatistics;
 import dev.postage.agent.collect.rows.RunTotals;
 import dev.postage.agent.collect.totals.InvocationCost;
@@ -45,6 +48,11 @@ final class TrackedRequest extends PostageRequest implements Request {
 
     private InvocationCost waitingHandedOver;
     private List<PostageSlice> waitingCounters;
+
+    private final HandlerShares handlers = new HandlerShares();
+
+    /** The method of the last handler that it has entered; empty before the first. */
+    volatile String handlerMethod = "";
 
     /** @param row that of a delivery point; null if a framework will name it */
     TrackedRequest(RequestCosts costs, ServiceCounts.Kind kind, InvocationStatistics row) {
@@ -118,6 +126,12 @@ final class TrackedRequest extends PostageRequest implements Request {
         }
     }
 
+    /** See {@link HandlerShares#enter}. */
+    synchronized void enters(PostageSlice slice, String handler, boolean delivery) {
+        // a listener that the user names has its row already
+        handlersEntered = handlers.enter(slice, handler, delivery && !handler.equals(row == null ? route : row.name()));
+    }
+
     /**
      * A slice has ended.
      *
@@ -126,6 +140,7 @@ final class TrackedRequest extends PostageRequest implements Request {
      */
     synchronized void add(PostageSlice slice, InvocationCost cost, boolean inTest, boolean withCounters) {
         nested |= inTest;
+        handlers.add(slice, cost);
         finishing = finishing == slice ? null : finishing;
         if (withCounters) {
             waitingCounters = waitingCounters == null ? new ArrayList<>() : waitingCounters;
@@ -145,11 +160,20 @@ final class TrackedRequest extends PostageRequest implements Request {
             waiting = sum(waiting, cost);
             waitingHandedOver = sum(waitingHandedOver, handedOver);
         }
+        // a request on a test's thread is judged with that test
+        if (run != null && !failed && !nested && kind != ServiceCounts.Kind.JOB) {
+            handlers.addTo(row, messages);
+        }
         if (over && waitingCounters != null) {
-            costs.threads.add(
-                    run == null ? ServiceCounts.INCOMPLETE : ServiceCounts.THREAD_PREFIX + row.name(), waitingCounters);
+            for (PostageSlice slice : waitingCounters) {
+                costs.threads.add(run == null ? ServiceCounts.INCOMPLETE : threadOf(slice), List.of(slice));
+            }
             waitingCounters = null;
         }
+    }
+
+    private String threadOf(PostageSlice slice) {
+        return ServiceCounts.THREAD_PREFIX + row.name() + (costs.rowsAsThreads ? handlers.threadSuffix(slice) : "");
     }
 
     private void addToRow(InvocationCost cost, InvocationCost handedOver) {
@@ -167,9 +191,5 @@ final class TrackedRequest extends PostageRequest implements Request {
         }
         waiting = null;
         waitingHandedOver = null;
-    }
-
-    private static InvocationCost sum(InvocationCost one, InvocationCost other) {
-        return one == null ? other : other == null ? one : one.plus(other);
     }
 }

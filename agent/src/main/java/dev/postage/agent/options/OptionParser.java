@@ -96,7 +96,7 @@ final class OptionParser {
             case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
             case "requests" -> requests = OptionValues.requests(value);
             case "own" -> own.add(value);
-            case "rows" -> rowsVersion = OptionValues.choice(key, value, "1", "2") ? 1 : 2;
+            case "rows" -> rowsVersion = OptionValues.rowsVersion(value);
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
             case "follow" -> follows = OptionValues.choice(key, value, "on", "off");

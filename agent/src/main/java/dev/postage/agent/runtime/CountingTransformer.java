@@ -262,6 +262,9 @@ public final class CountingTransformer implements ClassFileTransformer {
     }
 
     private InstrumentedClass fromCacheOrInstrument(String className, ProtectionDomain domain, byte[] original) {
+        if (origins.isPresent()) {
+            origins.get().loading(className, domain);
+        }
         String points = instrumenter.inspect(className, original);
         byte[] classFile = origins.isEmpty() ? original : origins.get().withTestsMarked(original, domain);
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);

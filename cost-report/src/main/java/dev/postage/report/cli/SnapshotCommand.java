@@ -1,5 +1,6 @@
 package dev.postage.report.cli;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.Progress;
 import dev.postage.report.config.selection.UsageException;
@@ -128,8 +129,9 @@ final class SnapshotCommand implements Callable<Integer> {
 
     private static String summary(Collection<ServiceTotals> jvms) {
         long requests = jvms.stream()
-                .flatMap(jvm -> jvm.requests().values().stream())
-                .mapToLong(row -> row.all().count())
+                .flatMap(jvm -> jvm.requests().entrySet().stream())
+                .filter(row -> !HandlerRow.is(row.getKey()))
+                .mapToLong(row -> row.getValue().all().count())
                 .sum();
         return PlainText.counted(requests, "request") + " of " + PlainText.counted(jvms.size(), "JVM");
     }

@@ -6,6 +6,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.HandlerLimits;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
@@ -49,7 +50,8 @@ public record PlannedScenario(
         }
         return endpointLimits.stream()
                 .filter(limit -> ownRow(cost)
-                        .filter(row -> matches(limit.scenarios(), row))
+                        .filter(row ->
+                                matches(limit.scenarios(), row) && !HandlerLimits.isMeantForParent(limit, row.name()))
                         .isPresent())
                 .map(ScopedLimit::limit)
                 .toList();

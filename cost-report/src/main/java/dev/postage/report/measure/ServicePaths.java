@@ -1,5 +1,6 @@
 package dev.postage.report.measure;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cost.Cost;
@@ -62,8 +63,9 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
             SizeRounds smaller = SizeRounds.of(sizes, snapshots);
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
             WasteSearch waste = new WasteSearch(plan.program());
-            // the total would repeat the waste of the other rows
-            Predicate<Judged> repeats = row -> rows.size() > 1 && rowOf(row).isTotal();
+            // the total and the handlers would repeat the waste of the other rows
+            Predicate<Judged> repeats = row -> (rows.size() > 1 && rowOf(row).isTotal())
+                    || HandlerRow.is(rowOf(row).name());
             return rows.stream()
                     .map(row -> wanted.test(row)
                             ? LineRun.apply(

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
@@ -61,10 +62,11 @@ public final class CallPaths {
         return tree(threads, byThread, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
     }
 
-    /** The same for the threads with exactly this name. */
-    CallTree ofThread(String name) {
-        List<PathCounts> named =
-                threads.stream().filter(paths -> paths.thread().equals(name)).toList();
+    /** The same for the threads that hold the work of a row. */
+    CallTree ofRow(String row) {
+        List<PathCounts> named = threads.stream()
+                .filter(paths -> HandlerRow.includes(row, paths.thread()))
+                .toList();
         return tree(named, false, (paths, path) -> at(paths, path, Mark.Kind.EXIT));
     }
 

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.HandlerRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
     /** The call paths of all requests, each below a frame with the name of its row. */
     public CallTree tree() {
         CallTreeBuilder builder = new CallTreeBuilder();
-        for (String row : rows()) {
+        for (String row : disjointRows()) {
             int root = builder.call(-1, new MethodKey("request", row, ""));
             builder.addAll(
                     difference(row),
@@ -68,7 +69,7 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
 
     /** The part of the {@link #wholeTree} that is in none of the {@link #rows}. */
     public CallTree backgroundTree() {
-        return rows().stream().map(this::difference).reduce(wholeTree(), CallTree::minus);
+        return disjointRows().stream().map(this::difference).reduce(wholeTree(), CallTree::minus);
     }
 
     /** How often the service's own methods were called outside its rows. */
@@ -79,6 +80,10 @@ public record LoadRound(ServiceSnapshot before, ServiceSnapshot after) {
                 .outside(after.handled().keySet())
                 .forEach((method, count) -> calls.merge(method, -count, Long::sum));
         return calls;
+    }
+
+    private List<String> disjointRows() {
+        return rows().stream().filter(row -> !HandlerRow.is(row)).toList();
     }
 
     private CallTree difference(String row) {

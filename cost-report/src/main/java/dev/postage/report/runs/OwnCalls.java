@@ -1,6 +1,7 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.CountedMetric;
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.RawCounts;
@@ -45,7 +46,7 @@ public record OwnCalls(Map<String, Map<MethodKey, Long>> byThread) {
     Map<MethodKey, Long> outside(Set<String> rows) {
         Map<MethodKey, Long> calls = new HashMap<>();
         byThread.forEach((thread, ofThread) -> {
-            if (rows.stream().noneMatch(row -> thread.equals(ServiceCounts.THREAD_PREFIX + row))) {
+            if (rows.stream().noneMatch(row -> HandlerRow.includes(row, thread))) {
                 ofThread.forEach((method, count) -> calls.merge(method, count, Long::sum));
             }
         });

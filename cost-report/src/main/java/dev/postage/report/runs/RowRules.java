@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.library.request.Hooks;
 import java.util.List;
@@ -30,8 +31,8 @@ public record RowRules(int version, Set<String> saved) {
 
     /** The rules under which a baseline with these conditions and rows was measured. */
     public static RowRules of(Fingerprint baseline, Set<String> rows) {
-        boolean first = baseline.entries().getOrDefault(VERSION_ENTRY, "1").equals("1");
-        return new RowRules(first ? 1 : Hooks.ROWS_VERSION, rows);
+        String saved = baseline.entries().getOrDefault(VERSION_ENTRY, "1");
+        return new RowRules(saved.matches("[12]") ? Integer.parseInt(saved) : Hooks.ROWS_VERSION, rows);
     }
 
     /** The rules for further JVMs of a measurement, whose first JVM has shown these endpoints and handlers. */
@@ -49,10 +50,17 @@ public record RowRules(int version, Set<String> saved) {
     public Set<String> rowsOf(List<LoadRound> rounds) {
         return rounds.stream()
                 .flatMap(round -> round.after().handled().entrySet().stream())
-                .filter(row -> !row.getValue().isGuessed()
-                        || (saved.isEmpty() ? isInStep(row.getKey(), rounds) : isSaved(row.getKey())))
+                .filter(row -> !row.getValue().isGuessed() || keepsGuess(HandlerRow.parent(row.getKey()), rounds))
                 .map(row -> row.getKey())
+                // a handler's row that appears later would bring its earlier requests along
+                .filter(row ->
+                        !HandlerRow.is(row) || rounds.get(0).before().handled().containsKey(row))
                 .collect(Collectors.toSet());
+    }
+
+    private boolean keepsGuess(String row, List<LoadRound> rounds) {
+        return rounds.get(rounds.size() - 1).after().handled().containsKey(row)
+                && (saved.isEmpty() ? isInStep(row, rounds) : isSaved(row));
     }
 
     private boolean isSaved(String row) {

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
@@ -48,7 +49,7 @@ public record ServiceSnapshot(
         for (String row : handled.keySet()) {
             // a thread filter would take the asterisk in a route for a wildcard
             List<ThreadCounts> own = all.threads().stream()
-                    .filter(thread -> thread.name().equals(ServiceCounts.THREAD_PREFIX + row))
+                    .filter(thread -> HandlerRow.includes(row, thread.name()))
                     .toList();
             tallies.put(row, sums.tally(new Snapshot(all.mark(), own)));
             waits.put(row, Peers.items(counts, own));
@@ -92,7 +93,7 @@ public record ServiceSnapshot(
 
     /** The work that is in none of these rows. */
     Tally outside(List<String> rows) {
-        return rows.stream().map(this::tally).reduce(process.whole(), Tally::minus);
+        return rows.stream().filter(row -> !HandlerRow.is(row)).map(this::tally).reduce(process.whole(), Tally::minus);
     }
 
     HandledRequests handled(String row) {
@@ -108,6 +109,6 @@ public record ServiceSnapshot(
     }
 
     CallTree tree(String row) {
-        return process.paths().ofThread(ServiceCounts.THREAD_PREFIX + row);
+        return process.paths().ofRow(row);
     }
 }

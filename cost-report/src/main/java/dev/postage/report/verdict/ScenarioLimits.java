@@ -75,6 +75,9 @@ record ScenarioLimits(
                 cost.serviceRow().filter(row -> !row.isTotal()).map(ServiceRow::service);
         return commandLine.stream()
                 .filter(scoped -> !ComplexityLimits.isMeantForEndpoints(scoped, cost))
+                .filter(scoped -> service.isEmpty()
+                        || !HandlerLimits.isMeantForParent(
+                                scoped, cost.scenario().name()))
                 // allowing other threads to grow everywhere must not fail the scenarios that have none
                 .filter(scoped -> !scoped.limit().measure().id().type().isBackground()
                         || !scoped.limit().needsBaseline()

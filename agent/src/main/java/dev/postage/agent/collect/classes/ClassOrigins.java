@@ -1,7 +1,10 @@
 package dev.postage.agent.collect.classes;
 
+import dev.postage.agent.library.handler.HandlerNames;
+import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.library.IndirectTests;
+import dev.postage.agent.library.handler.WatchedCode;
 import java.io.File;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -23,6 +26,31 @@ public final class ClassOrigins {
     private final Map<Integer, byte[]> lambdas = new HashMap<>();
     private CodeLocation[] byClass = new CodeLocation[0];
     private String[] names = new String[0];
+    private final Set<Integer> callbacks = new HashSet<>();
+    private final WatchedCode watched;
+
+    /** @param watched is told about the project's main classes */
+    public ClassOrigins(WatchedCode watched) {
+        this.watched = watched;
+    }
+
+    /** To be called before a class is instrumented. The domain may be null. */
+    public void loading(String className, ProtectionDomain domain) {
+        CodeSource source = domain == null ? null : domain.getCodeSource();
+        if (source != null
+                && source.getLocation() != null
+                && source.getLocation().getProtocol().equals("file")) {
+            CodeLocation location = new CodeLocation(0, source.getLocation());
+            if (location.own && !location.holdsTests()) {
+                watched.addFromProject(className);
+            }
+        }
+    }
+
+    /** Whether a handler has created this lambda or anonymous class. Handlers exist before their requests. */
+    public synchronized boolean isCallback(int classNumber) {
+        return callbacks.contains(classNumber);
+    }
 
     /**
      * Records a class, unless it is from the JDK or from no file.
@@ -43,6 +71,9 @@ public final class ClassOrigins {
     /** Records the class that the JVM has generated for a lambda, which has no file. */
     public synchronized void addLambda(int classNumber, byte[] classFile) {
         lambdas.put(classNumber, classFile);
+        if (PostageHandlers.isHandling()) {
+            callbacks.add(classNumber);
+        }
     }
 
     /** Null unless the class is such a lambda. */
@@ -91,6 +122,7 @@ public final class ClassOrigins {
         }
         byClass[classNumber] = location;
         names[classNumber] = className;
+if (location.own && PostageHandlers.isHandling() && HandlerNames.isAnonymous(className)) { callbacks.add(classNumber); }
     }
 
     /** Null if the class has none. */

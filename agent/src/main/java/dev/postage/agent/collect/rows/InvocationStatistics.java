@@ -25,6 +25,8 @@ public final class InvocationStatistics {
     private RunTotals firstRequest;
     private final Extremes extremes;
 
+    final RowSplit split = new RowSplit();
+
     /** What a test has handed over. Unlike a request's, its other costs leave that out. */
     public final HandedOverCosts handedOver;
 
@@ -44,6 +46,10 @@ public final class InvocationStatistics {
         this.sourceName = sourceName;
         this.className = className;
         this.method = method;
+    }
+
+    synchronized long runs() {
+        return runs;
     }
 
     int width() {

@@ -164,8 +164,13 @@ public final class PointRegistry {
         return rows.get(name);
     }
 
-    /** Sorted by name. */
+    /** Sorted by name, with the rows of its handlers after each point. */
     public synchronized List<InvocationStatistics> all() {
-        return new ArrayList<>(points.values());
+        List<InvocationStatistics> all = new ArrayList<>();
+        for (InvocationStatistics point : points.values()) {
+            all.add(point);
+            all.addAll(point.split.reported());
+        }
+        return all;
     }
 }

@@ -84,6 +84,11 @@ public final class InvocationCost {
         return plus(other, 1);
     }
 
+    /** Null stands for no cost, in the arguments and in the result. */
+    public static InvocationCost sum(InvocationCost one, InvocationCost other) {
+        return one == null ? other : other == null ? one : one.plus(other);
+    }
+
     public InvocationCost minus(InvocationCost other) {
         return plus(other, -1);
     }

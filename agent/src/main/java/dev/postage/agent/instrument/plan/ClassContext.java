@@ -30,6 +30,7 @@ public final class ClassContext {
     private final ClassReader reader;
     private final int[] hooks;
     private final boolean mayHaveHandlers;
+    private final boolean watched;
     private int handlers;
 
     /** Null until a test needs them. */
@@ -60,6 +61,7 @@ public final class ClassContext {
         this.clock = clock;
         this.hooks = deliveries.hooksIn(className, superName);
         this.mayHaveHandlers = deliveries.mayHaveHandlers(className);
+        this.watched = deliveries.watched().contains(className);
         this.sites = new SlotAllocator(layout == CounterLayout.PATHS);
         // these two change the current thread in mid-method, and the thread that entered pays
         this.buffered = layout == CounterLayout.BUFFERS
@@ -173,6 +175,18 @@ public final class ClassContext {
         if (!mayHaveHandlers || !HandlerShape.fits(method.access(), method.name(), method.descriptor())) {
             return -1;
         }
+        return numberIfKnown(method);
+    }
+
+    /** The same for a handler inside a request. */
+    int innerHandlerNumber(MethodPlan method) {
+        boolean fits = watched
+                && HandlerShape.fitsInRequest(
+                        method.access(), method.name(), method.descriptor(), method.facts().annotations);
+        return fits ? numberIfKnown(method) : -1;
+    }
+
+    private int numberIfKnown(MethodPlan method) {
         boolean knownToLibraries = interfaces.length > 0
                 || !"java/lang/Object".equals(superName)
                 || !annotations.isEmpty()

@@ -4,6 +4,7 @@ import dev.postage.agent.instrument.scan.MethodFacts;
 import dev.postage.agent.library.Jmh;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.library.handler.OwnCode;
+import dev.postage.agent.library.handler.WatchedCode;
 import dev.postage.agent.library.request.Hooks;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class DeliveryPoints {
     private final TestMethods tests;
     private final Optional<Hooks> hooks;
     private final Optional<OwnCode> own;
+    private final WatchedCode watched;
 
     /**
      * @param points the delivery points that the user named; if empty, methods with a known listener annotation are
@@ -33,7 +35,7 @@ public final class DeliveryPoints {
      * @param tests recognises tests
      */
     public DeliveryPoints(List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests) {
-        this(points, inside, tests, Optional.empty(), Optional.empty());
+        this(points, inside, tests, Optional.empty(), Optional.empty(), new WatchedCode(false, Optional.empty()));
     }
 
     /**
@@ -45,7 +47,9 @@ public final class DeliveryPoints {
             List<DeliveryPoint> inside,
             TestMethods tests,
             Optional<Hooks> hooks,
-            Optional<OwnCode> own) {
+            Optional<OwnCode> own,
+            WatchedCode watched) {
+        this.watched = watched;
         this.hooks = hooks;
         this.own = own;
         this.points = List.copyOf(points);
@@ -77,7 +81,12 @@ public final class DeliveryPoints {
         return namedIn(points, type, " delivery ")
                 .concat(namedIn(inside, type, " inside "))
                 .concat(hooked ? hookKey() : "")
-                .concat(mayHaveHandlers(type.getClassName()) ? " handlers" : "");
+                .concat(mayHaveHandlers(type.getClassName()) ? " handlers" : "")
+                .concat(watched.contains(type.getClassName()) ? " inner handlers" : "");
+    }
+
+    WatchedCode watched() {
+        return watched;
     }
 
     boolean mayHaveHandlers(String className) {

@@ -30,6 +30,20 @@ final class HandlerCalls {
         CounterCalls.call(mv, HANDLERS, "begins", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/String;ZII)V");
     }
 
+    /** Stack: unchanged; a method begins to which a router could dispatch. */
+    static void dispatched(MethodVisitor mv, MethodPlan method, int number) {
+        if ((method.access() & Opcodes.ACC_STATIC) == 0) {
+            mv.visitVarInsn(Opcodes.ALOAD, 0); // this
+        } else {
+            mv.visitInsn(Opcodes.ACONST_NULL); // null
+        }
+        mv.visitLdcInsn(method.name()); // this, name
+        mv.visitLdcInsn(method.descriptor()); // this, name, descriptor
+        mv.visitLdcInsn(CounterCalls.CLASS_NUMBER); // this, name, descriptor, class
+        CounterCalls.push(mv, number); // this, name, descriptor, class, number
+        CounterCalls.call(mv, HANDLERS, "dispatched", "(Ljava/lang/Object;Ljava/lang/String;Ljava/lang/String;II)V");
+    }
+
     /** Stack: unchanged; the method returns or throws. */
     static void ends(MethodVisitor mv, boolean thrown, int number) {
         CounterCalls.push(mv, thrown ? 1 : 0); // thrown

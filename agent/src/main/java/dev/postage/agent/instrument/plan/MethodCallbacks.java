@@ -27,6 +27,9 @@ public final class MethodCallbacks {
     /** The method's number among those that could be handlers, or -1. */
     private final int handler;
 
+    /** The same for handlers inside a request. */
+    private final int innerHandler;
+
     MethodCallbacks(ClassContext context, MethodPlan plan) {
         this.context = context;
         this.plan = plan;
@@ -55,6 +58,7 @@ public final class MethodCallbacks {
         }
         this.requests = plan.objectsOnly() || plan.direct() ? Optional.empty() : context.requestCalls(plan, isPoint());
         this.handler = plan.objectsOnly() || isPoint() || requests.isPresent() ? -1 : context.handlerNumber(plan);
+        this.innerHandler = plan.objectsOnly() || test ? -1 : context.innerHandlerNumber(plan);
     }
 
     /** Whether a callback has to run if the method throws. */
@@ -69,7 +73,10 @@ public final class MethodCallbacks {
                 || handler >= 0;
     }
 
-    /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
+    /** Whether the arguments of a callback may need more than the least stack. */
+boolean needStack() { return needHandler() || innerHandler >= 0; }
+
+/** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
     public void begins(MethodVisitor mv) {
         if (oneTime) {
             InvocationCalls.oneTimeBegins(mv);
@@ -92,6 +99,9 @@ public final class MethodCallbacks {
         }
 
         deliveryBegins(mv);
+        if (innerHandler >= 0) {
+            HandlerCalls.dispatched(mv, plan, innerHandler);
+        }
     }
 
     /** Emits the exit callbacks. They run after the method's count has been added to the page. */

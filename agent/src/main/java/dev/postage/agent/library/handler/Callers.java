@@ -65,7 +65,7 @@ public final class Callers {
         return !belowOwnCode || (HandlerShape.isNamedLikeOne(method) && mayDispatch(nameOf(callers.get(library))));
     }
 
-    private static int firstOutsideReflection(List<StackTraceElement> frames) {
+    static int firstOutsideReflection(List<StackTraceElement> frames) {
         int index = 0;
         while (index < frames.size() && isReflection(frames.get(index).getClassName())) {
             index++;
@@ -77,7 +77,7 @@ public final class Callers {
         return className.startsWith("jdk.internal.reflect.") || className.startsWith("java.lang.reflect.");
     }
 
-    private static boolean isHelper(String className) {
+    static boolean isHelper(String className) {
         boolean collection = className.startsWith("java/util/") && className.lastIndexOf('/') == "java/util".length();
         return collection || HELPERS.contains(className);
     }
@@ -92,7 +92,7 @@ public final class Callers {
     }
 
     /** Spring's own consumers have hooks, so what it calls back on the program's thread is an event or a bean. */
-    private static boolean mayDispatch(String className) {
+    static boolean mayDispatch(String className) {
         return !JDK.contains(className) && !className.startsWith("org/springframework/");
     }
 
@@ -100,7 +100,7 @@ public final class Callers {
         return own.contains(nameOf(frame));
     }
 
-    private static String nameOf(StackTraceElement frame) {
+    static String nameOf(StackTraceElement frame) {
         return frame.getClassName().replace('.', '/');
     }
 }

@@ -10,6 +10,7 @@ import net.bytebuddy.jar.asm.Handle;
 import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
 
 /** Finds where a class creates its lambdas and the instances of its anonymous classes, and what becomes of each. */
 final class CreationSites extends ClassVisitor {
@@ -21,6 +22,9 @@ final class CreationSites extends ClassVisitor {
 
         /** The variable or field that it is assigned to, or else the next method that is called; empty if there is none. */
         String use = "";
+
+        /** The constant under which it is registered, in brackets; empty if there is none, or if keys are ignored. */
+        private String key = "";
 
         private Site(String method) {
             this.method = method;
@@ -35,12 +39,16 @@ final class CreationSites extends ClassVisitor {
     /** The internal name of the class around an anonymous or local one; otherwise null. */
     String outerClass;
 
-    private CreationSites() {
+    private final List<String> methods = new ArrayList<>();
+    private final boolean withKeys;
+
+    private CreationSites(boolean withKeys) {
         super(Opcodes.ASM9);
+        this.withKeys = withKeys;
     }
 
-    static CreationSites in(byte[] classFile) {
-        CreationSites found = new CreationSites();
+    static CreationSites in(byte[] classFile, boolean withKeys) {
+        CreationSites found = new CreationSites(withKeys);
         new ClassReader(classFile).accept(found, ClassReader.SKIP_FRAMES);
         return found;
     }
@@ -54,10 +62,21 @@ final class CreationSites extends ClassVisitor {
     String label(Site site) {
         int number = 1;
         for (Site other : inOrder.subList(0, inOrder.indexOf(site))) {
-            number += other.method.equals(site.method) && other.use.equals(site.use) ? 1 : 0;
+            number += other.method.equals(site.method) && other.use.equals(site.use) && other.key.equals(site.key)
+                    ? 1
+                    : 0;
         }
-        String use = site.use.isEmpty() ? "lambda" : site.use;
+        String use = (site.use.isEmpty() ? "lambda" : site.use) + site.key;
         return number == 1 ? use : use + "-" + number;
+    }
+
+    boolean isOverloaded(String method) {
+        return methods.indexOf(method) != methods.lastIndexOf(method);
+    }
+
+    static String simpleName(Type type) {
+        String name = type.getClassName();
+        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
     }
 
     @Override
@@ -67,6 +86,9 @@ final class CreationSites extends ClassVisitor {
 
     @Override
     public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
+        if ((access & (Opcodes.ACC_BRIDGE | Opcodes.ACC_PRIVATE)) == 0) {
+            methods.add(name);
+        }
         return new Scanner(name);
     }
 
@@ -82,9 +104,28 @@ final class CreationSites extends ClassVisitor {
         private final Map<Label, List<Site>> byScope = new HashMap<>();
         private final Map<Site, Integer> variables = new HashMap<>();
 
+        /** The last constant of the current statement. */
+        private String key = "";
+
         Scanner(String method) {
             super(Opcodes.ASM9);
             this.method = method;
+        }
+
+        @Override
+        public void visitLdcInsn(Object value) {
+            if (withKeys && value instanceof String text) {
+                // anything but a path may be a secret, which 16 bits of its hash do not give away
+                boolean path = text.startsWith("/") && text.indexOf(' ') < 0 && text.indexOf('?') < 0;
+                key = "[" + (path ? text : Integer.toHexString(text.hashCode() & 0xffff)) + "]";
+            } else if (withKeys && value instanceof Type type) {
+                key = "[" + simpleName(type) + "]";
+            }
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+            key = opcode == Opcodes.POP ? "" : key;
         }
 
         @Override
@@ -98,6 +139,7 @@ final class CreationSites extends ClassVisitor {
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean ofInterface) {
             if (!name.equals("<init>")) {
                 usedBy(name);
+                key = descriptor.endsWith(")V") ? "" : key;
             } else if (HandlerNames.isAnonymous(owner)) {
                 creates(owner);
             }
@@ -107,6 +149,7 @@ final class CreationSites extends ClassVisitor {
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
             if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) {
                 usedBy(name);
+                key = "";
             } else if (name.equals("INSTANCE") && HandlerNames.isAnonymous(owner)) {
                 // Kotlin's class for a lambda that captures nothing
                 creates(owner);
@@ -115,6 +158,7 @@ final class CreationSites extends ClassVisitor {
 
         @Override
         public void visitVarInsn(int opcode, int variable) {
+            key = opcode >= Opcodes.ISTORE ? "" : key;
             if (opcode == Opcodes.ASTORE) {
                 for (Site site : open) {
                     variables.put(site, variable);
@@ -141,6 +185,8 @@ final class CreationSites extends ClassVisitor {
             // a compiler may repeat code, as for each constructor
             if (!sites.containsKey(created)) {
                 Site site = new Site(method);
+                site.key = key;
+                key = "";
                 sites.put(created, site);
                 inOrder.add(site);
                 open.add(site);

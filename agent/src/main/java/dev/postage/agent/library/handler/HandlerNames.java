@@ -2,10 +2,13 @@ package dev.postage.agent.library.handler;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
 
 /**
  * Names handlers as their source code does. Compilers and the JVM number lambdas and anonymous classes, and unrelated edits change
@@ -17,10 +20,17 @@ public final class HandlerNames {
     private static final String LAMBDA_CLASS = "$$Lambda";
 
     private final ClassLoader loader;
+    private final boolean routed;
 
     /** @param loader has the class files of the handlers; null if there is none */
     public HandlerNames(ClassLoader loader) {
+        this(loader, false);
+    }
+
+    /** @param routed whether to tell routes apart by their keys, and overloads by their parameters */
+    public HandlerNames(ClassLoader loader, boolean routed) {
         this.loader = loader;
+        this.routed = routed;
     }
 
     /** Whether the JVM has generated the class with this name for a lambda or a method reference. */
@@ -38,7 +48,8 @@ public final class HandlerNames {
         return method.startsWith("lambda$") || method.contains("$lambda") || method.startsWith("$anonfun$");
     }
 
-    static boolean isAnonymous(String className) {
+    /** Whether a compiler has numbered the class with this name. */
+public static boolean isAnonymous(String className) {
         int dollar = className.lastIndexOf('$');
         return dollar > 0 && dollar + 1 < className.length() && Character.isDigit(className.charAt(dollar + 1));
     }
@@ -49,12 +60,29 @@ public final class HandlerNames {
         return member((generated > 0 ? className.substring(0, generated) : className).replace('.', '/'), method);
     }
 
+    /** The same for a method that may be overloaded. */
+    public String ofMethod(String className, String method, String descriptor) {
+        return ofMethod(className, method) + parameters(className.replace('.', '/'), method, descriptor);
+    }
+
+    private String parameters(String className, String method, String descriptor) {
+        CreationSites sites = routed ? sitesIn(className) : null;
+        if (sites == null || !sites.isOverloaded(method)) {
+            return "";
+        }
+        List<String> names = new ArrayList<>();
+        for (Type type : Type.getArgumentTypes(descriptor)) {
+            names.add(CreationSites.simpleName(type));
+        }
+        return "[" + String.join(",", names) + "]";
+    }
+
     /** The name of the lambda or method reference for which the JVM has generated this class file. */
     public String ofLambda(byte[] classFile, String method) {
         ClassReader reader = new ClassReader(classFile);
         Target target = new Target(withoutLambda(reader.getClassName()), method);
         reader.accept(target, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        return member(target.owner, target.name);
+        return member(target.owner, target.name) + parameters(target.owner, target.name, target.calledDescriptor);
     }
 
     private String member(String className, String method) {
@@ -80,7 +108,7 @@ public final class HandlerNames {
     /** Null if the class file cannot be read. The compiler's name is then the best that there is. */
     private CreationSites sitesIn(String className) {
         try (InputStream in = loader == null ? null : loader.getResourceAsStream(className.concat(".class"))) {
-            return in == null ? null : CreationSites.in(in.readAllBytes());
+            return in == null ? null : CreationSites.in(in.readAllBytes(), routed);
         } catch (IOException | RuntimeException e) {
             return null;
         }
@@ -91,6 +119,7 @@ public final class HandlerNames {
         private final String method;
         private String owner;
         private String name;
+        private String calledDescriptor = "()V";
 
         Target(String host, String method) {
             super(Opcodes.ASM9);
@@ -110,6 +139,7 @@ public final class HandlerNames {
                             if (!type.startsWith("java/lang/")) {
                                 owner = type;
                                 name = called;
+                                calledDescriptor = descriptor;
                             }
                         }
                     };

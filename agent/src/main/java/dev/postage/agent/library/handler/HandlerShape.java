@@ -1,6 +1,7 @@
 package dev.postage.agent.library.handler;
 
 import java.util.List;
+import java.util.Set;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /** Tells from its declaration whether a method could be a handler. Only such methods are watched. */
@@ -38,7 +39,36 @@ public final class HandlerShape {
             "handlerRemoved",
             "initChannel");
 
+    /** Parts of the names of the annotations that make a route of a method that looks like a getter. */
+    private static final List<String> ROUTE_ANNOTATIONS =
+            List.of("/Get;", "$Get;", "GET", "Endpoint", "Handle", "Mapping", "Path", "Post", "Query", "Route");
+
     private HandlerShape() {}
+
+    /** Whether a router could call the method. With an annotation, it may have any name and parameters. */
+    public static boolean fitsInRequest(int access, String name, String descriptor, Set<String> annotations) {
+        if ((access & Opcodes.ACC_BRIDGE) != 0 || name.startsWith("<")) {
+            return false;
+        }
+        boolean accessor = isSetter(name, descriptor)
+                || (descriptor.startsWith("()") && (hasPrefix(name, "get") || hasPrefix(name, "is")));
+        for (String annotation : annotations) {
+            if (accessor ? isRoute(annotation) : !annotation.contains("Null")) {
+                return true;
+            }
+        }
+        return fits(access, name, descriptor)
+                || ((access & NEVER_CALLED_BACK) == 0 && (name.equals("get") || name.equals("handle")));
+    }
+
+    private static boolean isRoute(String annotation) {
+        for (String part : ROUTE_ANNOTATIONS) {
+            if (annotation.contains(part)) {
+                return true;
+            }
+        }
+        return false;
+    }
 
     /** Whether the method could be one, if a library knows of it through a supertype or an annotation. */
     public static boolean fits(int access, String name, String descriptor) {

@@ -12,7 +12,7 @@ public final class Hooks {
      * The version of the rules that give work to rows. A service is measured by the version in its baseline, whose rows thereby keep their
      * names and their work. Raise it once per release that adds a row, renames one, or moves work between them.
      */
-    public static final int ROWS_VERSION = 2;
+    public static final int ROWS_VERSION = 3;
 
     private final List<String> frameworks = new ArrayList<>();
 

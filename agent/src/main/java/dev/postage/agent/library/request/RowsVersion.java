@@ -7,6 +7,11 @@ public record RowsVersion(int number) {
         return number >= 2;
     }
 
+    /** Whether the handlers that share a row also get one each. */
+    public boolean splitsRows() {
+        return number >= 3;
+    }
+
     /** Whether a round trip follows its request, instead of staying with the thread that reads the answer. */
     public boolean followsAnswers() {
         return number >= 2;

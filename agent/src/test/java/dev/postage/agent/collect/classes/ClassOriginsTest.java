@@ -2,13 +2,15 @@ package dev.postage.agent.collect.classes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.library.handler.WatchedCode;
 import java.security.ProtectionDomain;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClassOriginsTest {
     @Test
     void findsARewrittenClassOnTheClassPathButNotAGeneratedOne() {
-        ClassOrigins origins = new ClassOrigins();
+        ClassOrigins origins = new ClassOrigins(new WatchedCode(false, Optional.empty()));
         ProtectionDomain nowhere = new ProtectionDomain(null, null);
         String name = getClass().getName().replace('.', '/');
 

@@ -93,7 +93,7 @@ public record ServiceTotals(
         return new ServiceTotals(requests, background, metrics(counts), problems(counts));
     }
 
-    private static String name(PointCounts point) {
+    static String name(PointCounts point) {
         return point.className().isEmpty() ? point.sourceName() : point.className() + "." + point.sourceName();
     }
 

@@ -4,6 +4,7 @@ import static dev.postage.report.cost.live.RawCosts.ZERO;
 import static dev.postage.report.cost.live.RawCosts.minus;
 
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
@@ -68,12 +69,20 @@ public final class SnapshotDifference {
         }
         for (int i = 0; i < later.points().size(); i++) {
             Integer earlierIndex = earlierIndexes.get(new Key(later.points().get(i)));
-            if (earlierIndex == null) {
-                copyRow(i);
-            } else {
+            if (earlierIndex != null) {
                 subtractRow(earlierIndex, i);
+            } else if (!mayHaveRunEarlier(later.points().get(i))) {
+                copyRow(i);
             }
         }
+    }
+
+    /** The row of a handler appears only once there is a second one, but then has all its requests. */
+    private boolean mayHaveRunEarlier(PointCounts point) {
+        return HandlerRow.is(point.sourceName())
+                && earlier.points().stream()
+                        .map(ServiceTotals::name)
+                        .anyMatch(HandlerRow.parent(point.sourceName())::equals);
     }
 
     private void copyRow(int index) {

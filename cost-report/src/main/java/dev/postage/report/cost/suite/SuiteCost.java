@@ -1,5 +1,6 @@
 package dev.postage.report.cost.suite;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.runs.CallTree;
@@ -11,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * The costs of all tests and requests that ran in one or more JVMs that the user started.
@@ -65,8 +68,12 @@ public record SuiteCost(
 
     /** The cost of each method and library in these rows, without callees and one-time work. */
     public static Map<MethodKey, Counts> methodCosts(List<TestCost> tests) {
+        Set<String> names =
+                tests.stream().map(test -> TestCost.nameOf(test.method())).collect(Collectors.toSet());
         Map<MethodKey, Counts> costs = new HashMap<>();
         tests.stream()
+                .filter(test -> !test.isHandler()
+                        || !names.contains(HandlerRow.parent(test.method().name())))
                 .flatMap(test -> test.details().stream())
                 .forEach(details -> details.uses().forEach(use -> costs.merge(use.code(), use.cost(), Counts::plus)));
         return costs;

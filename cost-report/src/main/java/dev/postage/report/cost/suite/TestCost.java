@@ -1,5 +1,6 @@
 package dev.postage.report.cost.suite;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
@@ -58,6 +59,11 @@ public record TestCost(
     /** Whether it is a test that has handed over work which this cost leaves out. */
     public boolean lacksHandedOver() {
         return row.kind() == RowKind.TEST && row.handsOver() && ownThread.isEmpty();
+    }
+
+    /** Whether it is the row of a handler, whose work another row includes. */
+    public boolean isHandler() {
+        return method.className().isEmpty() && HandlerRow.is(method.name());
     }
 
     /** The names that limits and baselines may use: {@code package.Class.method} by source name, then by JVM name. */

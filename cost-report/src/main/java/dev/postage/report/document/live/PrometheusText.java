@@ -1,5 +1,6 @@
 package dev.postage.report.document.live;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.live.ServiceTotals;
@@ -31,6 +32,10 @@ public final class PrometheusText {
     private void add(String jvm, ServiceTotals totals) {
         List<MetricId> metrics = MetricId.standardAnd(totals.metrics());
         totals.requests().forEach((name, row) -> {
+            if (HandlerRow.is(name)) {
+                // a sum over all series would count its work twice
+                return;
+            }
             String labels = jvm + "," + label("request", name);
             sample(
                     "requests_total",

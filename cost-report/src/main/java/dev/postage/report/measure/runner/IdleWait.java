@@ -1,5 +1,6 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.SnapshotRequest;
@@ -98,7 +99,9 @@ final class IdleWait {
                 .sum();
         boolean busy =
                 snapshot.service().filter(state -> state.busyThreads() > 0).isPresent();
-        return new State(HandledRequests.in(snapshot), background, busy, System.nanoTime());
+        Map<String, HandledRequests> rows = HandledRequests.in(snapshot);
+        rows.keySet().removeIf(HandlerRow::is);
+        return new State(rows, background, busy, System.nanoTime());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.postage.report.measure.suite;
 
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
@@ -33,12 +34,14 @@ final class ServiceReader {
     static RowDetails row(RawCounts counts, int point, CountsDecoder decoder) {
         PointCounts named = counts.points().get(point);
         boolean failed = named.className().isEmpty() && named.sourceName().endsWith(ServiceCounts.FAILED);
+        // a handler's runs are judged as requests, unlike those that are nested in a test
+        boolean handler = named.className().isEmpty() && HandlerRow.is(named.sourceName());
         return counts.service()
                 .map(service -> service.rows().get(point))
                 .map(row -> new RowDetails(
                         kind(counts, point),
                         failed,
-                        row.nested(),
+                        row.nested() && !handler,
                         row.continued(),
                         decoder.of(row.firstHandedOver()),
                         decoder.of(row.laterHandedOver()),

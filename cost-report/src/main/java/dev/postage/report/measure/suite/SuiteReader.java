@@ -143,8 +143,9 @@ public final class SuiteReader {
         addConditions(file, counts);
         CountsDecoder decoder = new CountsDecoder(counts);
         List<TestCost> rows = addRows(counts, decoder);
-        counts.service().ifPresent(service -> processes.add(ServiceReader.process(service, rows, decoder)));
-        new OutsideReader(counts, decoder, rows).read(code.classNames()).ifPresent(outside::add);
+        List<TestCost> disjoint = rows.stream().filter(row -> !row.isHandler()).toList();
+        counts.service().ifPresent(service -> processes.add(ServiceReader.process(service, disjoint, decoder)));
+        new OutsideReader(counts, decoder, disjoint).read(code.classNames()).ifPresent(outside::add);
         if (ServiceReader.isSnapshot(counts)) {
             snapshots.add(file.getFileName().toString());
         }
@@ -174,7 +175,11 @@ public final class SuiteReader {
             TestCost row = RowReader.read(counts, i, decoder, details);
             rows.add(row);
             runsInPaths.merge(
-                    row.method(), counts.paths().isEmpty() ? 0 : row.allRuns().runs(), Long::sum);
+                    row.method(),
+                    counts.paths().isEmpty() || row.isHandler()
+                            ? 0
+                            : row.allRuns().runs(),
+                    Long::sum);
             tests.merge(row.method(), row, TestCost::plus);
         }
         return rows;

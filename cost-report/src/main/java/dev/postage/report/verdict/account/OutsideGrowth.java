@@ -97,6 +97,7 @@ public final class OutsideGrowth {
     private List<MetricId> largeBesideRows() {
         Counts expected = before.scaledTo(now, true).startup();
         Counts rows = suite.tests().stream()
+                .filter(row -> !row.isHandler())
                 .map(TestCost::ownInAllRuns)
                 .reduce(expected.map(total -> total / NoiseThresholds.START_AND_END_DIVISOR), Counts::plus);
         return grown(LimitProfile.STARTUP, rows, rows.plus(now.startup()).minus(expected));

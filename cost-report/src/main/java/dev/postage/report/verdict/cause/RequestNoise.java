@@ -132,6 +132,7 @@ final class RequestNoise {
             return true;
         }
         long saved = rows.stream()
+                .filter(other -> !other.cost().isHandler())
                 // the cost of a test that polls falls by chance
                 .filter(other -> other.cost().row().isRequest()
                         || (!warm && other.cost().first().total().extra(WAITS) == 0))

@@ -11,6 +11,7 @@ import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.verdict.AppliedLimits;
+import dev.postage.report.verdict.HandlerLimits;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Limit;
@@ -83,7 +84,12 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
     }
 
     private List<Limit> limits(JudgedTest test, List<MetricId> metrics, List<ScopedLimit> ofEndpoints) {
-        List<ScopedLimit> given = test.cost().method().className().isEmpty() ? ofEndpoints : commandLine;
+        List<ScopedLimit> given = test.cost().method().className().isEmpty()
+                ? ofEndpoints.stream()
+                        .filter(scoped -> !HandlerLimits.isMeantForParent(
+                                scoped, test.cost().method().name()))
+                        .toList()
+                : commandLine;
         List<DefaultLimit> defaults = baseline.isEmpty()
                 ? List.of()
                 : test.before(Phase.STEADY)

@@ -1,5 +1,6 @@
 package dev.postage.report.document.section.suite;
 
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.document.Amounts;
@@ -35,8 +36,10 @@ public final class ModuleTable {
     private static Row row(TestSuite suite) {
         Row sum = new Row(suite, 0, 0);
         for (TestSuite.Test test : suite.tests()) {
-            // a nested request is already part of its test
-            if (test.request().filter(TestSuite.Request::nested).isEmpty()) {
+            // a nested request is already part of its test, and a handler of its row
+            if (test.request()
+                    .filter(row -> row.nested() || HandlerRow.is(test.name()))
+                    .isEmpty()) {
                 sum = plus(sum, test, Optional.of(test.first()), TestSuite.Recorded::first);
                 sum = plus(sum, test, test.later(), TestSuite.Recorded::later);
             }
