@@ -56,6 +56,9 @@ final class UnknownRouterIT {
                         exchange.sendResponseHeaders(204, -1);
                     } catch (Exception e) { throw new IllegalStateException(e); }
                 }
+                public static void post(Object target, Object event) throws Exception {
+                    target.getClass().getMethod("on", event.getClass()).invoke(target, event);
+                }
                 public static void query(Consumer<String> mapper) { mapper.accept("row"); }
             }
             """;
@@ -165,7 +168,26 @@ final class UnknownRouterIT {
         CommandLineRun.of(folder, "read", "edited.counts", "--baseline", "old").ends(0);
     }
 
-    private void addWasteAndARoute() throws IOException {
+    @Test
+void splitsAListenerThatPassesItsMessagesToOverloadedSubscribers() throws IOException, InterruptedException, LaunchException {
+        compile("ShopTest.java", """
+                package shop;
+                import web.Web;
+                public class ShopTest {
+                    @Web.Get("") public void on(String order) { Shop.make(1); }
+                    @Web.Get("") public void on(Integer refund) { Shop.make(2); }
+                    void receive(Object event) throws Exception { Web.post(this, event); }
+                    public static void main(String[] arguments) throws Exception {
+                        for (Object event : new Object[] {"tea", 1, "jam", 2, 3}) new ShopTest().receive(event);
+                    }
+                }
+                """, "classes");
+
+assertThat(runTests("main", ",delivery=shop.ShopTest#receive").tests()).extracting(row -> row.names().get(0).replace("shop.ShopTest.", "") + ": " + row.allRuns().runs())
+.containsExactlyInAnyOrder("receive: 5", "receive > on[String]: 2", "receive > on[Integer]: 3");
+}
+
+private void addWasteAndARoute() throws IOException {
         compile("Shop.java", PROGRAM.formatted("make(400);", ".get(\"/new\", path -> {})"), "classes");
     }
 

@@ -6,8 +6,8 @@ import dev.postage.agent.counts.HandlerRow;
 
 /**
  * Gives the slices of one request to the handlers that it enters. A handler in the initial slice gets them all. Any
- * other gets its own, and the later slices without a handler. It never gets the initial one, which may have been added
- * to its row before the handler begins. Guarded by the request.
+ * other gets its own, and the later slices without a handler. It gets the initial one only if responses wait for it,
+ * because that slice may otherwise be in its row before the handler begins. Guarded by the request.
  */
 public final class HandlerShares {
 
@@ -16,6 +16,7 @@ public final class HandlerShares {
     private static final class Share {
         private String handler;
         private boolean delivery;
+private boolean awaited;
         private int bit;
         private Share next;
 
@@ -32,6 +33,8 @@ public final class HandlerShares {
 
     /** The slices of all handlers that are in no row yet; null for none. */
     private InvocationCost common;
+
+private InvocationCost initial;
 
     /**
      * A slice enters a handler. Returns how many different ones the request has entered.
@@ -58,9 +61,13 @@ public final class HandlerShares {
         return size;
     }
 
-    /** A slice has ended. */
+    /** The request finishes outside its initial slice, which shows that it has waited for the handlers so far. */
+public void finishesLater() { for (Share share = first; share != null; share = share.next) { share.awaited = true; } }
+
+/** A slice has ended. */
     public void add(PostageSlice slice, InvocationCost cost) {
-        if (isCommon(slice)) {
+        if (slice.initial) { initial = cost; return; }
+if (isCommon(slice)) {
             common = InvocationCost.sum(common, cost);
             return;
         }
@@ -78,8 +85,12 @@ public final class HandlerShares {
                 if (share.row == null) {
                     share.row = parent.split.row(parent, share.handler, share.next == null, share.delivery);
                     share.run = share.row.addRequest(InvocationCost.zero(parent.width()), null, messages, false);
+// a quick handler may be done before the initial slice, so one such request decides for all
+share.row.awaited |= share.awaited;
+share.awaited = share.row.awaited;
                 }
                 InvocationCost cost = InvocationCost.sum(share.waiting, common);
+cost = ownsInitial(share) ? InvocationCost.sum(cost, initial) : cost;
                 if (cost != null) {
                     share.row.grow(share.run, cost, null);
                 }
@@ -87,6 +98,7 @@ public final class HandlerShares {
             }
         }
         common = null;
+initial = null;
         if (messages > 1) {
             parent.split.sawBatch();
         }
@@ -104,10 +116,12 @@ public final class HandlerShares {
     }
 
     private boolean owns(Share share, PostageSlice slice) {
-        return isCommon(slice) || ((slice.enteredHandlers | inInitialSlice) & share.bit) != 0;
+        return slice.initial ? ownsInitial(share) : isCommon(slice) || ((slice.enteredHandlers | inInitialSlice) & share.bit) != 0;
     }
 
-    private static boolean isCommon(PostageSlice slice) {
+    private boolean ownsInitial(Share share) { return share.awaited || (inInitialSlice & share.bit) != 0; }
+
+private static boolean isCommon(PostageSlice slice) {
         return !slice.initial && slice.enteredHandlers == 0;
     }
 }
