@@ -119,7 +119,9 @@ final class TrackedRequest extends PostageRequest implements Request {
         markFinished();
         attachment = null;
         PostageThread state = PostageThreads.current().primaryCounters;
-if (state.request() != this || !state.requestSlice.initial) { handlers.finishesLater(); }
+        if (state.request() != this || !state.requestSlice.initial) {
+            handlers.finishesLater();
+        }
         if (state.request() == this && !state.requestSlice.wholeThread) {
             finishing = state.requestSlice;
         } else {

@@ -2,21 +2,21 @@ package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.suite.SuiteReader;
-import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.launch.AgentJar;
-import dev.postage.report.baseline.Baselines;
-import java.util.stream.Stream;
-import java.util.spi.ToolProvider;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,7 +120,13 @@ final class UnknownRouterIT {
 
     private static final String TEA = "GET / > shop.Shop.tea";
     private static final String MAIL = "GET / > shop.Shop.start.later[/mail]";
-    private static final List<String> HANDLERS = List.of(TEA, MAIL, "GET / > shop.Shop.start.get[/ping]", "GET / > shop.Shop$Pages.getReport", "GET /v2 > shop.Shop.start.logged[/v2/a]", "GET /v2 > shop.Shop.start.logged[/v2/b]");
+    private static final List<String> HANDLERS = List.of(
+            TEA,
+            MAIL,
+            "GET / > shop.Shop.start.get[/ping]",
+            "GET / > shop.Shop$Pages.getReport",
+            "GET /v2 > shop.Shop.start.logged[/v2/a]",
+            "GET /v2 > shop.Shop.start.logged[/v2/b]");
     private static final String CLASS_PATH = String.join(File.pathSeparator, "classes", "web-1.0.jar");
 
     @TempDir
@@ -138,7 +144,11 @@ final class UnknownRouterIT {
         count("--save-baseline", "main", "--limit", "*GET /*:objects<=20000").ends(0);
 
         Map<String, Long> objects = new TreeMap<>();
-        new Baselines(folder.resolve("baselines")).read("main").scenarios().forEach((name, entry) -> objects.put(name.replace("shop.Shop ", ""), entry.figures().steady().blocks() / 20));
+        new Baselines(folder.resolve("baselines"))
+                .read("main")
+                .scenarios()
+                .forEach((name, entry) -> objects.put(
+                        name.replace("shop.Shop ", ""), entry.figures().steady().blocks() / 20));
         assertThat(objects.remove("GET /one > shop.Shop.store")).isEqualTo(objects.get("GET /one"));
         assertThat(objects.keySet()).filteredOn(name -> name.contains(" > ")).hasSameElementsAs(HANDLERS);
         assertThat(objects.get(MAIL)).isEqualTo(300);
@@ -147,29 +157,46 @@ final class UnknownRouterIT {
         assertThat(objects.get("(background)")).isBetween(0L, 1_000L);
 
         addWasteAndARoute();
-        assertThat(count("--baseline", "main", "--limit", "*> shop.Shop.tea:objects<=400").ends(3).out()).contains(TEA, "Shop.java:8", "objects<=400", "11 pass, 1 fail");
+        assertThat(count("--baseline", "main", "--limit", "*> shop.Shop.tea:objects<=400")
+                        .ends(3)
+                        .out())
+                .contains(TEA, "Shop.java:8", "objects<=400", "11 pass, 1 fail");
     }
 
     @Test
-    void judgesEachHandlerInATestSuiteUnlessItsBaselineIsOlder() throws IOException, InterruptedException, LaunchException {
+    void judgesEachHandlerInATestSuiteUnlessItsBaselineIsOlder()
+            throws IOException, InterruptedException, LaunchException {
         compile("ShopTest.java", TEST, "test-classes");
         assertThat(runTests("old", ",rows=2").tests()).noneMatch(TestCost::isHandler);
-        CommandLineRun.of(folder, "read", "old.counts", "--save-baseline", "old").ends(0);
+        CommandLineRun.of(folder, "read", "old.counts", "--save-baseline", "old")
+                .ends(0);
         SuiteCost suite = runTests("main", "");
-        CommandLineRun.of(folder, "read", "main.counts", "--save-baseline", "main").ends(0);
+        CommandLineRun.of(folder, "read", "main.counts", "--save-baseline", "main")
+                .ends(0);
 
-        assertThat(suite.tests()).filteredOn(TestCost::isHandler).allMatch(row -> row.allRuns().runs() == 20).extracting(row -> row.method().name()).hasSameElementsAs(HANDLERS);
-        assertThat(suite.methodCosts().entrySet()).filteredOn(method -> method.getKey().name().equals("make")).extracting(method -> method.getValue().blocks()).containsExactly(20 * 50_439L);
+        assertThat(suite.tests())
+                .filteredOn(TestCost::isHandler)
+                .allMatch(row -> row.allRuns().runs() == 20)
+                .extracting(row -> row.method().name())
+                .hasSameElementsAs(HANDLERS);
+        assertThat(suite.methodCosts().entrySet())
+                .filteredOn(method -> method.getKey().name().equals("make"))
+                .extracting(method -> method.getValue().blocks())
+                .containsExactly(20 * 50_439L);
         assertThat(suite.process().orElseThrow().requests().blocks()).isBetween(1_000_000L, 1_500_000L);
 
         addWasteAndARoute();
         runTests("edited", "");
-        assertThat(CommandLineRun.of(folder, "read", "edited.counts", "--baseline", "main").ends(3).out()).contains(TEA);
+        assertThat(CommandLineRun.of(folder, "read", "edited.counts", "--baseline", "main")
+                        .ends(3)
+                        .out())
+                .contains(TEA);
         CommandLineRun.of(folder, "read", "edited.counts", "--baseline", "old").ends(0);
     }
 
     @Test
-void splitsAListenerThatPassesItsMessagesToOverloadedSubscribers() throws IOException, InterruptedException, LaunchException {
+    void splitsAListenerThatPassesItsMessagesToOverloadedSubscribers()
+            throws IOException, InterruptedException, LaunchException {
         compile("ShopTest.java", """
                 package shop;
                 import web.Web;
@@ -183,18 +210,29 @@ void splitsAListenerThatPassesItsMessagesToOverloadedSubscribers() throws IOExce
                 }
                 """, "classes");
 
-assertThat(runTests("main", ",delivery=shop.ShopTest#receive").tests()).extracting(row -> row.names().get(0).replace("shop.ShopTest.", "") + ": " + row.allRuns().runs())
-.containsExactlyInAnyOrder("receive: 5", "receive > on[String]: 2", "receive > on[Integer]: 3");
-}
+        assertThat(runTests("main", ",delivery=shop.ShopTest#receive").tests())
+                .extracting(row -> row.names().get(0).replace("shop.ShopTest.", "") + ": "
+                        + row.allRuns().runs())
+                .containsExactlyInAnyOrder("receive: 5", "receive > on[String]: 2", "receive > on[Integer]: 3");
+    }
 
-private void addWasteAndARoute() throws IOException {
+    private void addWasteAndARoute() throws IOException {
         compile("Shop.java", PROGRAM.formatted("make(400);", ".get(\"/new\", path -> {})"), "classes");
     }
 
     private SuiteCost runTests(String name, String options) throws IOException, InterruptedException, LaunchException {
-        Process jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-            "-javaagent:" + AgentJar.find() + "=test=shop.ShopTest#browses,out=" + name + ".counts" + options, "-cp", CLASS_PATH + File.pathSeparator + "test-classes", "shop.ShopTest")
-            .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(folder.resolve("tests.log").toFile()).start();
+        Process jvm = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-javaagent:" + AgentJar.find() + "=test=shop.ShopTest#browses,out=" + name + ".counts"
+                                + options,
+                        "-cp",
+                        CLASS_PATH + File.pathSeparator + "test-classes",
+                        "shop.ShopTest")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("tests.log").toFile())
+                .start();
         assertThat(jvm.waitFor()).isZero();
         return SuiteReader.read(folder, List.of(name + ".counts"));
     }
@@ -206,11 +244,19 @@ private void addWasteAndARoute() throws IOException {
     }
 
     private static void tool(String name, String... arguments) {
-        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments)).isZero();
+        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
     }
 
     private CommandLineRun count(String... options) throws IOException {
-        return CommandLineRun.of(folder, Stream.of(List.of("count", "--at", "1,20,40", "--delivery", "shop.Shop#store"),
-            List.of("--load", "curl -fsS 'http://127.0.0.1:{port}/{" + PATHS + "}?[1-{n}]'"), List.of(options), List.of("--", "-cp", CLASS_PATH, "shop.Shop", "{port}")).flatMap(List::stream).toArray(String[]::new));
+        return CommandLineRun.of(
+                folder,
+                Stream.of(
+                                List.of("count", "--at", "1,20,40", "--delivery", "shop.Shop#store"),
+                                List.of("--load", "curl -fsS 'http://127.0.0.1:{port}/{" + PATHS + "}?[1-{n}]'"),
+                                List.of(options),
+                                List.of("--", "-cp", CLASS_PATH, "shop.Shop", "{port}"))
+                        .flatMap(List::stream)
+                        .toArray(String[]::new));
     }
 }

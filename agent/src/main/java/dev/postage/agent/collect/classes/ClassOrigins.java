@@ -1,9 +1,9 @@
 package dev.postage.agent.collect.classes;
 
-import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.library.IndirectTests;
+import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.library.handler.WatchedCode;
 import java.io.File;
 import java.net.MalformedURLException;
@@ -122,7 +122,9 @@ public final class ClassOrigins {
         }
         byClass[classNumber] = location;
         names[classNumber] = className;
-if (location.own && PostageHandlers.isHandling() && HandlerNames.isAnonymous(className)) { callbacks.add(classNumber); }
+        if (location.own && PostageHandlers.isHandling() && HandlerNames.isAnonymous(className)) {
+            callbacks.add(classNumber);
+        }
     }
 
     /** Null if the class has none. */

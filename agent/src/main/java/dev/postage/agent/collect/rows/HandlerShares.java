@@ -16,7 +16,7 @@ public final class HandlerShares {
     private static final class Share {
         private String handler;
         private boolean delivery;
-private boolean awaited;
+        private boolean awaited;
         private int bit;
         private Share next;
 
@@ -34,7 +34,7 @@ private boolean awaited;
     /** The slices of all handlers that are in no row yet; null for none. */
     private InvocationCost common;
 
-private InvocationCost initial;
+    private InvocationCost initial;
 
     /**
      * A slice enters a handler. Returns how many different ones the request has entered.
@@ -62,12 +62,19 @@ private InvocationCost initial;
     }
 
     /** The request finishes outside its initial slice, which shows that it has waited for the handlers so far. */
-public void finishesLater() { for (Share share = first; share != null; share = share.next) { share.awaited = true; } }
+    public void finishesLater() {
+        for (Share share = first; share != null; share = share.next) {
+            share.awaited = true;
+        }
+    }
 
-/** A slice has ended. */
+    /** A slice has ended. */
     public void add(PostageSlice slice, InvocationCost cost) {
-        if (slice.initial) { initial = cost; return; }
-if (isCommon(slice)) {
+        if (slice.initial) {
+            initial = cost;
+            return;
+        }
+        if (isCommon(slice)) {
             common = InvocationCost.sum(common, cost);
             return;
         }
@@ -85,12 +92,12 @@ if (isCommon(slice)) {
                 if (share.row == null) {
                     share.row = parent.split.row(parent, share.handler, share.next == null, share.delivery);
                     share.run = share.row.addRequest(InvocationCost.zero(parent.width()), null, messages, false);
-// a quick handler may be done before the initial slice, so one such request decides for all
-share.row.awaited |= share.awaited;
-share.awaited = share.row.awaited;
+                    // a quick handler may be done before the initial slice, so one such request decides for all
+                    share.row.awaited |= share.awaited;
+                    share.awaited = share.row.awaited;
                 }
                 InvocationCost cost = InvocationCost.sum(share.waiting, common);
-cost = ownsInitial(share) ? InvocationCost.sum(cost, initial) : cost;
+                cost = ownsInitial(share) ? InvocationCost.sum(cost, initial) : cost;
                 if (cost != null) {
                     share.row.grow(share.run, cost, null);
                 }
@@ -98,7 +105,7 @@ cost = ownsInitial(share) ? InvocationCost.sum(cost, initial) : cost;
             }
         }
         common = null;
-initial = null;
+        initial = null;
         if (messages > 1) {
             parent.split.sawBatch();
         }
@@ -116,12 +123,16 @@ initial = null;
     }
 
     private boolean owns(Share share, PostageSlice slice) {
-        return slice.initial ? ownsInitial(share) : isCommon(slice) || ((slice.enteredHandlers | inInitialSlice) & share.bit) != 0;
+        return slice.initial
+                ? ownsInitial(share)
+                : isCommon(slice) || ((slice.enteredHandlers | inInitialSlice) & share.bit) != 0;
     }
 
-    private boolean ownsInitial(Share share) { return share.awaited || (inInitialSlice & share.bit) != 0; }
+    private boolean ownsInitial(Share share) {
+        return share.awaited || (inInitialSlice & share.bit) != 0;
+    }
 
-private static boolean isCommon(PostageSlice slice) {
+    private static boolean isCommon(PostageSlice slice) {
         return !slice.initial && slice.enteredHandlers == 0;
     }
 }

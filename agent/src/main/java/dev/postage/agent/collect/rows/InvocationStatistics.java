@@ -27,8 +27,8 @@ public final class InvocationStatistics {
 
     final RowSplit split = new RowSplit();
 
-/** In a handler's row, whether responses wait for it. Guarded by the split of the row that includes it. */
-boolean awaited;
+    /** In a handler's row, whether responses wait for it. Guarded by the split of the row that includes it. */
+    boolean awaited;
 
     /** What a test has handed over. Unlike a request's, its other costs leave that out. */
     public final HandedOverCosts handedOver;

@@ -74,9 +74,11 @@ public final class MethodCallbacks {
     }
 
     /** Whether the arguments of a callback may need more than the least stack. */
-boolean needStack() { return needHandler() || innerHandler >= 0; }
+    boolean needStack() {
+        return needHandler() || innerHandler >= 0;
+    }
 
-/** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
+    /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
     public void begins(MethodVisitor mv) {
         if (oneTime) {
             InvocationCalls.oneTimeBegins(mv);

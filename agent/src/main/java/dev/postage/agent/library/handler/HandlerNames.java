@@ -49,7 +49,7 @@ public final class HandlerNames {
     }
 
     /** Whether a compiler has numbered the class with this name. */
-public static boolean isAnonymous(String className) {
+    public static boolean isAnonymous(String className) {
         int dollar = className.lastIndexOf('$');
         return dollar > 0 && dollar + 1 < className.length() && Character.isDigit(className.charAt(dollar + 1));
     }

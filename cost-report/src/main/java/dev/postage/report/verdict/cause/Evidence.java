@@ -39,7 +39,8 @@ final class Evidence {
         this.wholeSuite = baseline.tests()
                 == rows.stream().filter(row -> row.firstBefore().isPresent()).count();
         this.selfCosts = OwnGrowth.ofCompared(rows).stream()
-                .filter(row -> hasKnownCode(row) && !row.test().cost().isHandler()).flatMap(row -> reach.of(row.test().cost()).entrySet().stream())
+                .filter(row -> hasKnownCode(row) && !row.test().cost().isHandler())
+                .flatMap(row -> reach.of(row.test().cost()).entrySet().stream())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, Counts::plus));
     }
 
