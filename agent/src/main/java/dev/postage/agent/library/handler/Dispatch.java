@@ -33,7 +33,7 @@ public record Dispatch(WatchedCode code, String method, String previous) {
 
     private static final List<String> ROUTERS = List.of("Bus", "Chain", "Dispatch", "Rout");
 
-    /** @param callers the frames below the method, innermost first */
+    /** Whether the method is a handler, given the frames below it, innermost first. */
     public boolean reachesHandler(List<StackTraceElement> callers) {
         int first = Callers.firstOutsideReflection(callers);
         if (first == callers.size() || isCallback(Callers.nameOf(callers.get(first)), first > 0)) {
