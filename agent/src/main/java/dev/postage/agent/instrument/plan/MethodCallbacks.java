@@ -28,6 +28,9 @@ public final class MethodCallbacks {
     /** The method's number among those that could be handlers, or -1. */
     private final int handler;
 
+    /** The same for handlers inside a request. */
+    private final int innerHandler;
+
     private Optional<MeteredClass.Row> meter = Optional.empty();
 
     /** The call that the next instruction makes, if calls are metered too. */
@@ -61,6 +64,7 @@ public final class MethodCallbacks {
         }
         this.requests = plan.objectsOnly() || plan.direct() ? Optional.empty() : context.requestCalls(plan, isPoint());
         this.handler = plan.objectsOnly() || isPoint() || requests.isPresent() ? -1 : context.handlerNumber(plan);
+        this.innerHandler = plan.objectsOnly() || test ? -1 : context.innerHandlerNumber(plan);
     }
 
     /** Whether a callback has to run if the method throws. */
@@ -73,6 +77,11 @@ public final class MethodCallbacks {
                 || coroutine
                 || requests.isPresent()
                 || handler >= 0;
+    }
+
+    /** Whether the arguments of a callback may need more than the least stack. */
+    boolean needStack() {
+        return needHandler() || innerHandler >= 0;
     }
 
     /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
@@ -98,6 +107,10 @@ public final class MethodCallbacks {
         }
 
         deliveryBegins(mv);
+        if (innerHandler >= 0) {
+            HandlerCalls.dispatched(mv, plan, innerHandler);
+        }
+
         if (meter.isPresent()) {
             meter.get().begins(mv);
         }

@@ -121,8 +121,8 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
                 .map(words -> words.subList(1, words.size()));
     }
 
-    private static List<InclusiveCost> costsOf(TestCost row) {
-        return row.details().map(TestDetails::inclusive).orElse(List.of());
+    /** The work of a handler is in its shared row too. */
+private static List<InclusiveCost> costsOf(TestCost row) { return row.details().filter(any -> !row.isHandler()).map(TestDetails::inclusive).orElse(List.of());
     }
 
     private static String nameOf(TestCost row) {
