@@ -89,7 +89,7 @@ public final class CountsWriter {
             if (InclusiveBlock.isNeeded(counts.code().get())) {
                 InclusiveBlock.write(counts.code().get(), payload);
                 file.block(CountsFormat.INCLUSIVE);
-}
+            }
             if (counts.code().get().resources().isPresent()) {
                 OwnResource.write(counts.code().get().resources().get(), payload);
                 file.block(CountsFormat.RESOURCES);

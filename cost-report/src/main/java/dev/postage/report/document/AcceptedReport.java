@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows the growth in a report to an {@link Acceptor}, and writes its decisions into a copy of the report. */
@@ -40,8 +40,8 @@ public final class AcceptedReport {
         this.doubled = ChangedMethod.in(report).stream()
                 .filter(method -> method.fails() && !causes.contains(method.cause()))
                 .toList();
-        this.acceptor =
-                new Acceptor(Stream.concat(ofRows.stream(), doubled.stream().map(ChangedMethod::excess)), lines, upgrades(report));
+        this.acceptor = new Acceptor(
+                Stream.concat(ofRows.stream(), doubled.stream().map(ChangedMethod::excess)), lines, upgrades(report));
     }
 
     /** A family of jars is one upgrade. If the build names only one that has changed, it has brought all the others. */

@@ -1,7 +1,7 @@
 package dev.postage.agent.collect.classes;
 
-import dev.postage.agent.boot.PostageJdkHooks;
 import dev.postage.agent.boot.PostageHandlers;
+import dev.postage.agent.boot.PostageJdkHooks;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.OwnResource;
 import dev.postage.agent.library.IndirectTests;

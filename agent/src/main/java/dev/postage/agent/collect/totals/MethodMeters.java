@@ -92,11 +92,16 @@ public final class MethodMeters {
             return CodeUse.NONE;
         }
         long[] cells = meter.cells;
+        long[] row = new long[PostageMethodMeter.WIDTH];
         CodeUse.Builder reading = new CodeUse.Builder();
         for (long entry : sorted(meter, Math.min(meter.rows, cells.length / PostageMethodMeter.WIDTH))) {
-            int row = (int) (entry & ((1 << ROW_BITS) - 1)) * PostageMethodMeter.WIDTH;
-            if (row > 0 && cells[row + PostageMethodMeter.DEPTH] == 0) {
-                add(reading, entry >> ROW_BITS << COLUMN_BITS, cells, row);
+            int start = (int) (entry & ((1 << ROW_BITS) - 1)) * PostageMethodMeter.WIDTH;
+            System.arraycopy(cells, start, row, 0, row.length);
+            // a thread that wakes up meanwhile subtracts the running totals
+            if (start > 0
+                    && row[PostageMethodMeter.DEPTH] == 0
+                    && (row[PostageMethodMeter.INSTRUCTIONS] | row[PostageMethodMeter.OBJECTS]) >= 0) {
+                add(reading, entry >> ROW_BITS << COLUMN_BITS, row);
             }
         }
         return reading.build();
@@ -119,15 +124,15 @@ public final class MethodMeters {
         return entries;
     }
 
-    private static void add(CodeUse.Builder reading, long key, long[] cells, int row) {
+    private static void add(CodeUse.Builder reading, long key, long[] row) {
         reading.add(
                 key,
-                cells[row + PostageMethodMeter.CALLS] + cells[row + PostageMethodMeter.DEFERRED],
-                cells[row + PostageMethodMeter.INSTRUCTIONS],
-                cells[row + PostageMethodMeter.OBJECTS]);
+                row[PostageMethodMeter.CALLS] + row[PostageMethodMeter.DEFERRED],
+                row[PostageMethodMeter.INSTRUCTIONS],
+                row[PostageMethodMeter.OBJECTS]);
         for (int column = PostageMethodMeter.DEFERRED; column < PostageMethodMeter.WIDTH; column++) {
-            if (cells[row + column] != 0) {
-                reading.add(key | column, cells[row + column], 0, 0);
+            if (row[column] != 0) {
+                reading.add(key | column, row[column], 0, 0);
             }
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.collect.totals.CounterTotals;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.InvocationDetails;
+import dev.postage.agent.collect.totals.MethodMeters;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ class InvocationStatisticsTest {
 
     private PointCounts counts() {
         List<PointCounts> counts = new ArrayList<>();
-        row.addTo(counts, new ArrayList<>(), new CodeCountsBuilder(null, null));
+        row.addTo(counts, new ArrayList<>(), new CodeCountsBuilder(null, null, new MethodMeters()));
         return counts.get(0);
     }
 }

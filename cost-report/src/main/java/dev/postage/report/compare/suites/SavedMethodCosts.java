@@ -122,7 +122,11 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
     }
 
     /** The work of a handler is in its shared row too. */
-private static List<InclusiveCost> costsOf(TestCost row) { return row.details().filter(any -> !row.isHandler()).map(TestDetails::inclusive).orElse(List.of());
+    private static List<InclusiveCost> costsOf(TestCost row) {
+        return row.details()
+                .filter(any -> !row.isHandler())
+                .map(TestDetails::inclusive)
+                .orElse(List.of());
     }
 
     private static String nameOf(TestCost row) {
