@@ -1,8 +1,8 @@
 package dev.postage.report.cost.code;
 
 import dev.postage.report.runs.MethodKey;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 
 /**
  * A new or changed method together with its lambdas.
@@ -15,6 +15,6 @@ import java.util.SortedSet;
 public record EditedMethod(
         MethodKey key,
         CodeChange change,
-        SortedSet<Integer> lines,
-        SortedSet<Integer> changedLines,
+        NavigableSet<Integer> lines,
+        NavigableSet<Integer> changedLines,
         Set<String> kept) {}

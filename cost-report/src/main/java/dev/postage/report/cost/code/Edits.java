@@ -11,9 +11,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -75,7 +75,7 @@ public final class Edits {
 
     private void add(CompiledClass type, List<CodeChange> inClass) {
         LambdaOwners owners = new LambdaOwners(type.bytes());
-        Map<MethodKey, SortedSet<Integer>> newLines = newLines(type);
+        Map<MethodKey, NavigableSet<Integer>> newLines = newLines(type);
         Map<String, Set<String>> kept = new HashMap<>();
         type.parse()
                 .methods
@@ -88,14 +88,14 @@ public final class Edits {
             String owner = owners.of(change.key().name(), change.key().descriptor());
             String[] names = owner.split("\\.", 2);
             MethodKey key = new MethodKey(type.name(), names[0], names[1]);
-            SortedSet<Integer> lines = new TreeSet<>();
-            SortedSet<Integer> changed = new TreeSet<>();
+            NavigableSet<Integer> lines = new TreeSet<>();
+            NavigableSet<Integer> changed = new TreeSet<>();
             for (MethodCode part : parts.get(owner)) {
                 part.lines().stream()
                         .map(MethodCode.SourceLine::number)
                         .filter(line -> line > 0)
                         .forEach(lines::add);
-                changed.addAll(newLines.getOrDefault(part.key(), Collections.emptySortedSet()));
+                changed.addAll(newLines.getOrDefault(part.key(), Collections.emptyNavigableSet()));
             }
             CodeChange.Kind kind = inClass.stream()
                     .filter(each -> each.key().equals(key))
@@ -118,7 +118,7 @@ public final class Edits {
     }
 
     /** A line that has only moved to another method of the class is not new. */
-    private Map<MethodKey, SortedSet<Integer>> newLines(CompiledClass type) {
+    private Map<MethodKey, NavigableSet<Integer>> newLines(CompiledClass type) {
         List<SavedMethod> before = saved.getOrDefault(SourceNames.stable(type.name()), List.of());
         Set<String> known = before.stream().map(CodeDiff::identity).collect(Collectors.toSet());
         Set<String> present = type.methods().stream().map(CodeDiff::identity).collect(Collectors.toSet());
@@ -126,7 +126,7 @@ public final class Edits {
                 .filter(each -> !present.contains(CodeDiff.identity(each)))
                 .flatMap(each -> each.lineTokens().stream())
                 .collect(Collectors.toCollection(ArrayList::new));
-        Map<MethodKey, SortedSet<Integer>> lines = new HashMap<>();
+        Map<MethodKey, NavigableSet<Integer>> lines = new HashMap<>();
         for (MethodCode method : type.methods()) {
             for (MethodCode.SourceLine line : method.lines()) {
                 if (!known.contains(CodeDiff.identity(method)) && !old.remove(line.token()) && line.number() > 0) {
