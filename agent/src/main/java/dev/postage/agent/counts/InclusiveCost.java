@@ -12,6 +12,9 @@ import java.util.Map;
  *     no other method of the project has made
  */
 public record InclusiveCost(MethodName method, long entries, long instructions, long blocks, Map<String, Long> events) {
+    /** The label of {@link #entries}. Call paths that are split by line have it as a metric. */
+    public static final String ENTRIES = "entries";
+
     /** A lambda ran after its method had returned, or on another thread. */
     public static final String DEFERRED = "deferred";
 

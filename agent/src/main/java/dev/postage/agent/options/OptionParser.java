@@ -4,9 +4,11 @@ import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.instrument.metric.ExtraMetric;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoint;
+import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.agent.library.handler.OwnCode;
 import dev.postage.agent.library.request.Hooks;
 import dev.postage.agent.library.request.RowsVersion;
+import dev.postage.agent.metrics.EntriesMetric;
 import dev.postage.agent.metrics.ExtraMetrics;
 import dev.postage.agent.metrics.OwnCallsMetric;
 import dev.postage.agent.sites.BuiltInMetric;
@@ -203,6 +205,9 @@ final class OptionParser {
         List<ExtraMetric> all = new ArrayList<>(ExtraMetrics.of(metrics));
         if (handlers.isPresent() && requests.equals("threads") && !tree) {
             all.add(new OwnCallsMetric(handlers.get()));
+        }
+        if (!lines.isEmpty()) {
+            all.add(new EntriesMetric(new ClassPrefixes(lines)));
         }
         return all;
     }

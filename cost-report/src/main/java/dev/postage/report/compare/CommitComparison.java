@@ -21,7 +21,9 @@ import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.compare.suites.SuiteCounter;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.cost.code.BuiltCode;
 import dev.postage.report.document.Account;
+import dev.postage.report.document.AdviceFilter;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
@@ -124,13 +126,16 @@ public final class CommitComparison {
         }
         List<String> scenarioNotes = new ArrayList<>();
         ProjectCostTests tests = new ProjectCostTests(base.name(), folder.resolve("tests"));
-        checkout.build(base);
+        if (methods.isEmpty()) {
+            methods = Optional.of(
+                    new MethodComparison(BuiltCode.of(checkout.mainCode(base)).editsIn(checkout.mainCode(now))));
+        }
         tests.measureBase(checkout, base);
         // a module may be called "scenarios" too
-        new ProjectScenarios(checkout, base, now, limits, scenarioNotes)
+        new ProjectScenarios(checkout, base, now, limits, methods.get(), scenarioNotes)
                 .compare(meter)
                 .forEach((name, report) -> reports.put(reports.containsKey(name) ? "postage.yaml" : name, report));
-        new ProjectBenchmarks(checkout, base, now, limits, notes)
+        new ProjectBenchmarks(checkout, base, now, limits, methods.get(), notes)
                 .compare(meter, !reports.isEmpty())
                 .forEach((name, report) -> reports.put(reports.containsKey(name) ? name + " (JMH)" : name, report));
         List<String> names = reports.values().stream()
@@ -143,7 +148,8 @@ public final class CommitComparison {
                         + String.join(", ", names) + "; cost tests set their limits in @MessageCost");
             }
         }
-        reports.putAll(tests.compare(checkout, now));
+        AdviceFilter onChangedLines = new AdviceFilter(methods.get()::isNew);
+        tests.compare(checkout, now).forEach((name, report) -> reports.put(name, onChangedLines.applyTo(report)));
         notes.addAll(scenarioNotes);
         notes.addAll(tests.notes());
     }

@@ -4,6 +4,7 @@ import dev.postage.report.cost.lines.CallSites;
 import dev.postage.report.cost.lines.CallTrees;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.MeasuredLine;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.CallTree;
@@ -101,14 +102,19 @@ public record LineCosts(
 
     /** These lines, and their call trees. */
     public LineCosts withCalls(CallSites steady, CallSites start) {
-        return with(new CallTrees(steady, start, calls.earlier()));
+        return with(new CallTrees(steady, start, calls.methods(), calls.earlier()));
+    }
+
+    /** These lines, and what their methods cost with their callees. */
+    public LineCosts withMethods(Optional<Map<MethodKey, MethodCost>> methods) {
+        return with(new CallTrees(calls.steady(), calls.cold(), methods, calls.earlier()));
     }
 
     /** These lines, and the call trees of an earlier version. */
     public LineCosts after(LineCosts earlier) {
         return earlier.calls.equals(CallTrees.NONE)
                 ? this
-                : with(new CallTrees(calls.steady(), calls.cold(), Optional.of(earlier.calls)));
+                : with(new CallTrees(calls.steady(), calls.cold(), calls.methods(), Optional.of(earlier.calls)));
     }
 
     private LineCosts with(CallTrees trees) {

@@ -91,7 +91,10 @@ public record Account(ReportDocument report) {
         return methods(method -> true);
     }
 
-    /** The changed methods that no checked row of a suite ran, and that no compared scenario lists or blames. */
+    /**
+     * The changed methods that have no compared cost, and that no checked row of a suite ran. Cost tests and most
+     * benchmarks give no costs of methods, so those that they list or blame count as checked too.
+     */
     public List<ChangedCode> uncheckedMethods() {
         Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
         Set<MethodKey> inScenarios = report.measured().stream()
@@ -103,7 +106,14 @@ public record Account(ReportDocument report) {
                                 .filter(MethodGrowth::grew)
                                 .map(MethodGrowth::method)))
                 .collect(Collectors.toSet());
+        Set<MethodKey> compared = ChangedMethod.in(report).stream()
+                .filter(method -> method.costs().stream()
+                        .anyMatch(cost ->
+                                cost.before().isPresent() && cost.after().calls() > 0))
+                .map(method -> method.code().key())
+                .collect(Collectors.toSet());
         return methods(method -> !checked.contains(method.code())
+                && !compared.contains(method.code().key())
                 && !inScenarios.contains(method.code().key())
                 && !isBlamedInAScenario(method.code().key()));
     }

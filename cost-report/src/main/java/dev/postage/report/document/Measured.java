@@ -126,6 +126,10 @@ public record Measured(
     }
 
     Measured with(Judgement other, MetricDetails details) {
+        return with(other, details, sourceLines);
+    }
+
+    Measured with(Judgement other, MetricDetails details, Optional<SourceLines> lines) {
         return new Measured(
                 name,
                 loop,
@@ -138,7 +142,7 @@ public record Measured(
                 fingerprint,
                 fresh,
                 details,
-                sourceLines,
+                lines,
                 scaling);
     }
 

@@ -6,11 +6,14 @@ import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.lines.CallSites;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.MeasuredLine;
+import dev.postage.report.cost.methods.TreeMethods;
 import dev.postage.report.cost.size.SizeSample;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceMatcher;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.MethodEntries;
 import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
@@ -47,9 +50,12 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
     LineCosts of(Cost cost, List<String> classes) throws InterruptedException {
         try {
             SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
-            CallTree tree = tree(cost, cost.figures().messages(), classes);
+            CallTree withEntries = tree(cost, cost.figures().messages(), classes);
+            CallTree tree = MethodEntries.removedFrom(withEntries);
             return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
                     .withSources(sources::of)
+                    .withMethods(
+                            new TreeMethods(new ClassFiles(runs.plan().program().classPath())::find).in(withEntries))
                     .withCalls(CallSites.of(tree, classes), CallSites.NONE)
                     .withSmallerSizes(smallerSizes(cost, classes))
                     .withWaste(new WasteSearch(runs.plan().program()).in(tree, cost));
@@ -68,7 +74,8 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
                             () -> runs.runByLine(cost.runs().cold().n(), classes, 0)
                                     .paths()
                                     .whole(false));
-            CallTree counted = tree.map((method, counts) -> TimeEstimate.withoutWork(counts));
+            CallTree counted =
+                    MethodEntries.removedFrom(tree).map((method, counts) -> TimeEstimate.withoutWork(counts));
             return cost.lines()
                     .withCold(counted)
                     .withCalls(cost.lines().calls().steady(), CallSites.of(counted, classes));
@@ -86,7 +93,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
                 NotifyingRunner sized =
                         new NotifyingRunner(runs.runner(), runs.plan().atSize(sample.size()), runs.listener());
                 CallTree tree = new LineMeasurement(sized, owners).tree(cost, sample.messages(), classes);
-                lines.put(sample.size(), LineCollector.linesOf(tree));
+                lines.put(sample.size(), LineCollector.linesOf(MethodEntries.removedFrom(tree)));
             }
         }
         return lines;

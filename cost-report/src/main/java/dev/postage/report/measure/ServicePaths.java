@@ -6,15 +6,18 @@ import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
+import dev.postage.report.cost.methods.TreeMethods;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.Sizes;
+import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceMatcher;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.LoadRound;
+import dev.postage.report.runs.MethodEntries;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.ServiceRow;
@@ -23,6 +26,7 @@ import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.verdict.Judged;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -62,6 +66,7 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
             LoadRound round = ServiceRounds.checked(lastFullRound(snapshots));
             SizeRounds smaller = SizeRounds.of(sizes, snapshots);
             Owners owners = request.owners().with(OwnCode.of(any.runs().fingerprint()));
+            TreeMethods methods = new TreeMethods(new ClassFiles(plan.program().classPath())::find);
             WasteSearch waste = new WasteSearch(plan.program());
             // the total and the handlers would repeat the waste of the other rows
             Predicate<Judged> repeats = row -> (rows.size() > 1 && rowOf(row).isTotal())
@@ -79,6 +84,8 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
                                                                             ? List.of()
                                                                             : waste.in(tree, row.cost())))
                                             .withSources(sources::of)
+                                            .withMethods(
+                                                    ownTree(rowOf(row), round).flatMap(methods::in))
                                             .withSmallerSizes(smaller.lines(rowOf(row))),
                                     row,
                                     judge)
@@ -90,6 +97,14 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
                     .map(row -> row.withLines(LineCosts.failed(e.getMessage())))
                     .toList();
         }
+    }
+
+    /** Empty for a row that repeats others, or whose work depends on how long the load takes. */
+    private static Optional<CallTree> ownTree(ServiceRow row, LoadRound round) {
+        return Optional.of(row.name())
+                .filter(name ->
+                        row.isEndpoint() && !HandlerRow.is(name) && round.rows().contains(name))
+                .map(round::tree);
     }
 
     private static ServiceRow rowOf(Judged judged) {
@@ -104,7 +119,7 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
         CallTree tree = row.isEndpoint()
                 ? round.tree(row.name())
                 : !withBackground ? round.tree() : row.isTotal() ? round.wholeTree() : round.backgroundTree();
-        CallTree withPaths = tree.without(CallPaths.LIMIT_REACHED);
+        CallTree withPaths = MethodEntries.removedFrom(tree).without(CallPaths.LIMIT_REACHED);
         if (2 * withPaths.total().instructions() < tree.total().instructions()) {
             return LineCosts.failed("the requests had too many call paths. Send fewer kinds of request in one load");
         }
@@ -143,7 +158,8 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
         long n = row.runs().cold().n();
         try {
             listener.runBegins(plan.name(), n);
-            CallTree tree = runners.service(true, call).startup(plan, n, lineClasses);
+            CallTree tree =
+                    MethodEntries.removedFrom(runners.service(true, call).startup(plan, n, lineClasses));
             listener.runEnds(plan.name(), n);
             return row.lines().withCold(tree.map((method, counts) -> TimeEstimate.withoutWork(counts)));
         } catch (LaunchException e) {

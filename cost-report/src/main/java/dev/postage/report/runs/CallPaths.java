@@ -29,7 +29,7 @@ public final class CallPaths {
                 .filter(paths -> filter.includes(paths.thread()))
                 .toList();
         this.window = window;
-        this.decoder = new CountsDecoder(counts, withWork);
+        this.decoder = new CountsDecoder(counts, withWork, true);
     }
 
     /** Whether there are no call paths. They are recorded only on request. */
@@ -105,6 +105,6 @@ public final class CallPaths {
                 total = SnapshotSums.inRange(total.plus(SnapshotSums.inRange(at(paths, i, mark))));
             }
         }
-        return total;
+        return MethodEntries.removedFrom(total);
     }
 }

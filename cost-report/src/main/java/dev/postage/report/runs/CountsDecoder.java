@@ -40,6 +40,11 @@ public final class CountsDecoder {
 
     /** @param withWork whether the counts include the work that {@link TimeEstimate} prices */
     CountsDecoder(RawCounts file, boolean withWork) {
+        this(file, withWork, false);
+    }
+
+    /** @param withEntries whether they include the {@link MethodEntries} */
+    CountsDecoder(RawCounts file, boolean withWork, boolean withEntries) {
         this.metrics = file.metrics();
         this.labels = metrics.stream()
                 .map(metric -> MetricLabels.canonical(metric.label()))
@@ -51,13 +56,18 @@ public final class CountsDecoder {
         for (int i = 0; i < used.length; i++) {
             used[i] = labels.indexOf(labels.get(i)) == i
                     && !isUncountedBuiltIn(metrics.get(i))
-                    && (isCount(labels.get(i)) || (withWork && isWork(labels.get(i))));
+                    && (isCount(labels.get(i))
+                            || (withWork && isWork(labels.get(i)))
+                            || (withEntries && MethodEntries.isLabel(labels.get(i))));
         }
     }
 
     /** Whether a label in a counts file is that of a counted metric. Others feed the estimate of time, {@link Peers} or {@link OwnCalls}. */
     public static boolean isCount(String label) {
-        return !isWork(label) && !Peers.includes(label) && !label.equals(ServiceCounts.OWN_CALLS);
+        return !isWork(label)
+                && !Peers.includes(label)
+                && !label.equals(ServiceCounts.OWN_CALLS)
+                && !MethodEntries.isLabel(label);
     }
 
     private static boolean isWork(String label) {

@@ -86,17 +86,26 @@ final class CompareBenchmarksIT {
         shop.write(
                 sources + "/java/bench/OtherBench.java",
                 "package bench; public class OtherBench { @org.openjdk.jmh.annotations.Benchmark public void idles() {} }");
+        String drawer =
+                "package core; public class Drawer { public static void open() { for (int i = 0; i < %d; i++); } }";
+        String opens = "package bench; public class DrawerBench { @org.openjdk.jmh.annotations.Benchmark"
+                + " public void opens() { core.Drawer.open(); } }";
+        shop.write("core/src/main/java/core/Drawer.java", drawer.formatted(20));
+        shop.write(sources + "/java/bench/DrawerBench.java", opens);
         shop.commit();
         shop.till("core", 11);
+        shop.write("core/src/main/java/core/Drawer.java", drawer.formatted(10));
 
         assertThat(shop.compareIn(".", "--verbose").ends(3).out())
                 .contains(
                         "bench.TillBench#adds",
                         "11 objects instead of 10",
                         "Till.add(Till.java:4)",
-                        "skipped 1 of 3",
+                        "skipped 1 of 4",
                         "bench.TillBench#breaks was not checked",
                         "closed")
+                .containsPattern("Till.add\\S+ +bench.TillBench#adds +[0-9,]+ +86 -> 94 +10 -> 11 ")
+                .containsPattern("Drawer.open\\S+ +bench.DrawerBench#opens +[0-9,]+ +106 -> 56 ")
                 .doesNotContain("idles");
     }
 

@@ -3,6 +3,8 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.ReportDocument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +132,38 @@ final class ProjectUpgradeIT {
 
     @Test
     void comparesAnUpgradeWithTheCommitBeforeIt() throws Exception {
+        String tags = """
+                package com.acme;
+                class Tags {
+                    Tags() { for (int i = 0; i < %d; i++); }
+                    void check() {
+                        "one".matches("[a-z]+");
+                        %s
+                    }
+                }
+                """;
+        write("app/src/main/java/com/acme/Notes.java", PROGRAM.replace("length +=", "new Tags().check(); length +="));
+        write("app/src/main/java/com/acme/Tags.java", tags.formatted(1, "\"two\".matches(\"[a-y]+\");"));
+        write("app/src/main/java/com/acme/Web.java", """
+                package com.acme;
+                public class Web {
+                    public static void main(String[] a) throws Exception {
+                        var address = new java.net.InetSocketAddress("127.0.0.1", Integer.parseInt(a[0]));
+                        var server = com.sun.net.httpserver.HttpServer.create(address, 0);
+                        server.createContext("/tags", it -> { new Tags(); it.sendResponseHeaders(204, -1); });
+                        server.start();
+                    }
+                }
+                """);
+        write("app/postage.yaml", SCENARIOS + """
+                  - name: web
+                    main: com.acme.Web
+                    arguments: ["{port}"]
+                    load: curl -s --noproxy '*' 'http://127.0.0.1:{port}/tags?[1-{n}]'
+                """);
+        git("add", ".");
+        git("commit", "--quiet", "--message", "Check tags");
+        write("app/src/main/java/com/acme/Tags.java", tags.formatted(3, "\"two\".matches(\"[a-x]+\");"));
         write("text/pom.xml", MODULE.formatted("text", "org.yaml", "snakeyaml", "2.3"));
         String before = FileTree.digest(project);
         CommandLineRun run = CommandLineRun.of(
@@ -138,6 +172,8 @@ final class ProjectUpgradeIT {
                 "--base",
                 "HEAD",
                 "--verbose",
+                "--json",
+                "../comparison.json",
                 "--markdown",
                 "../comparison.md",
                 "-o",
@@ -149,6 +185,15 @@ final class ProjectUpgradeIT {
                 .contains("app, postage.yaml:8")
                 .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
                 .containsPattern("per message +HEAD +now");
+        assertThat(run.out())
+                .containsPattern("Tags.java:3\\) +notes +12 +14 -> 24 ")
+                .containsPattern("Tags.java:3\\) +web GET /tags +[0-9]+ +14 -> 24 ");
+        String json = Files.readString(folder.resolve("comparison.json"));
+        assertThat(json).doesNotContain("\"entries\"").containsOnlyOnce("rebuilt-object");
+        assertThat(ChangedMethod.in(ReportDocument.read(json)))
+                .flatMap(ChangedMethod::advice)
+                .map(ChangedMethod.Remedy::line)
+                .containsExactly(6);
         assertThat(folder.resolve("comparison.md")).content().contains("**`snakeyaml 2.2 -> 2.3`**");
         assertThat(folder.resolve("comparison.html")).content().contains("Jars that differ");
         // CommandLineRun asks for this file

@@ -1,10 +1,14 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.measure.suite.BuildFolders;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What one run of a build reported. Modules go by their names, and no text contains a secret.
@@ -71,5 +75,15 @@ public record BuildResult(
     /** Says how this run differed from the user's own, and where its log is. */
     public String troubleshooting() {
         return adjustments.differences() + " " + log.whereabouts();
+    }
+
+    /** Reads the main code of each module, by its name. The build's commit must be checked out. */
+    public Map<String, List<CompiledClass>> mainCode() throws IOException {
+        Map<String, List<CompiledClass>> classes = new TreeMap<>();
+        for (BuiltModule module : modules()) {
+            classes.put(
+                    module.name(), new BuildFolders(module.folder(), module.output(), module.layout()).classes(false));
+        }
+        return classes;
     }
 }

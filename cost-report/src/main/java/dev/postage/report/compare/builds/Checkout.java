@@ -3,6 +3,7 @@ package dev.postage.report.compare.builds;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
@@ -121,6 +122,13 @@ public final class Checkout {
                         && (!failures.containsKey(module.name())
                                 || failures.get(module.name()).inTests()))
                 .toList();
+    }
+
+    /** Builds a commit as {@link #build} does, and reads the main code of all its modules, by their names. */
+    public Map<String, List<CompiledClass>> mainCode(Commit commit)
+            throws LaunchException, IOException, InterruptedException {
+        build(commit);
+        return builds.get(commit).mainCode();
     }
 
     private void switchTo(Commit commit) throws LaunchException, IOException, InterruptedException {

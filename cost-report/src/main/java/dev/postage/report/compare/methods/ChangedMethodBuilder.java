@@ -71,9 +71,13 @@ record ChangedMethodBuilder(EditedMethod method, List<MethodWorkload> workloads)
     }
 
     /** Each finding once, however many workloads show it. */
-    Stream<Waste> waste(WasteSearch search) {
+    Stream<Waste> waste(WasteSearch search, List<Waste> inScenarios) {
         MethodKey key = method.key();
         Map<String, Waste> found = new LinkedHashMap<>();
+        inScenarios.stream()
+                .filter(each ->
+                        method.hasChanged(each.line().className(), each.line().line()))
+                .forEach(each -> found.putIfAbsent(each.line().line() + each.remedy(), each));
         for (MethodWorkload work : workloads) {
             MethodCost cost = work.all().getOrDefault(key, MethodCost.NONE);
             Counts growth = work.before(key).calls() > 0 ? work.growth(key) : Counts.ZERO;

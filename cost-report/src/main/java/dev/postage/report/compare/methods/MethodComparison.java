@@ -5,11 +5,13 @@ import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.files.SourceText;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceFiles;
 import dev.postage.report.measure.WasteSearch;
+import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.Optional;
 public final class MethodComparison {
     private final Edits edits;
     private final List<MethodWorkload> workloads = new ArrayList<>();
+    private final List<Waste> inScenarios = new ArrayList<>();
 
     public MethodComparison(Edits edits) {
         this.edits = edits;
@@ -32,6 +35,24 @@ public final class MethodComparison {
 
     public void add(MethodWorkload workload) {
         workloads.add(workload);
+    }
+
+    /** Whether waste is on a changed line. */
+    public boolean isNew(Waste waste) {
+        return edits.methods().values().stream()
+                .anyMatch(method ->
+                        method.hasChanged(waste.line().className(), waste.line().line()));
+    }
+
+    /** Only the waste on changed lines will be reported. */
+    void addWaste(List<Waste> waste) {
+        inScenarios.addAll(waste);
+    }
+
+    /** @param compared whether only work that both sides did counts */
+    boolean hasCost(MethodKey method, boolean compared) {
+        return workloads.stream()
+                .anyMatch(work -> compared ? work.compares(method) : work.all().containsKey(method));
     }
 
     /** The methods for the report, the most important first. The later commit must be checked out, with these modules. */
@@ -53,7 +74,7 @@ public final class MethodComparison {
                         || !each.method().key().name().equals("<clinit>"))
                 .map(each -> each.build(
                         options.strict(),
-                        each.waste(search)
+                        each.waste(search, inScenarios)
                                 .filter(waste -> options.noAdvice().stream().noneMatch(waste::isAt))
                                 .toList(),
                         digests.computeIfAbsent(

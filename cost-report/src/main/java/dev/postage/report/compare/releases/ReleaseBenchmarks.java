@@ -41,7 +41,7 @@ public record ReleaseBenchmarks(ReleaseMeasurements releases, boolean ownLength)
         List<String> unchecked = new ArrayList<>();
         BenchmarkComparison comparison = new BenchmarkComparison(
                 releases.meter(), releases.side(before, old), releases.side(after, present), unchecked);
-        List<ScenarioResult> results = new ArrayList<>(comparison.results(limits, changed));
+        List<ScenarioResult> results = new ArrayList<>(comparison.results(limits, changed, Optional.empty()));
         if (results.isEmpty()) {
             throw new LaunchException("nothing was measured. " + String.join(" ", unchecked));
         }

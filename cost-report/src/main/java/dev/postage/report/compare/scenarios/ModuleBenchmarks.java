@@ -36,11 +36,13 @@ import java.util.stream.Collectors;
  * @param inputs for each case, a digest of the code that it can reach
  * @param notes where the selection falls short of what the module has
  */
-public record ModuleBenchmarks(Optional<ScenarioSelection> selection, Map<String, String> inputs, List<String> notes) {
+public record ModuleBenchmarks(
+        Optional<ScenarioSelection> selection, Map<String, String> inputs, BenchmarkCode code, List<String> notes) {
     /** Nobody has asked for these cases, so they must not take much longer than a test suite. */
     private static final int MAX_FOUND = 100;
 
-    static final ModuleBenchmarks NONE = new ModuleBenchmarks(Optional.empty(), Map.of(), List.of());
+    static final ModuleBenchmarks NONE =
+            new ModuleBenchmarks(Optional.empty(), Map.of(), BenchmarkCode.NONE, List.of());
 
     /** Whether the module has compiled benchmarks, or has their sources and JMH, so that it should have. */
     public static boolean mayExistIn(BuiltModule module) throws IOException {
@@ -91,6 +93,7 @@ public record ModuleBenchmarks(Optional<ScenarioSelection> selection, Map<String
             return new ModuleBenchmarks(
                     Optional.empty(),
                     Map.of(),
+                    BenchmarkCode.NONE,
                     List.of(module.label("benchmarks") + " were not checked: " + e.getMessage() + "."));
         }
     }
@@ -123,7 +126,7 @@ public record ModuleBenchmarks(Optional<ScenarioSelection> selection, Map<String
         for (ConfiguredScenario benchmark : selection.scenarios()) {
             inputs.put(benchmark.name(), reader.of(new BenchmarkCase(benchmark.plan())));
         }
-        return new ModuleBenchmarks(Optional.of(selection), inputs, notes);
+        return new ModuleBenchmarks(Optional.of(selection), inputs, BenchmarkCode.of(selection.scenarios()), notes);
     }
 
     List<ConfiguredScenario> cases() {

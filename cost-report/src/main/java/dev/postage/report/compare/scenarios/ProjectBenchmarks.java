@@ -3,6 +3,8 @@ package dev.postage.report.compare.scenarios;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.methods.MethodComparison;
+import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.compare.sides.BenchmarkComparison;
 import dev.postage.report.compare.sides.Side;
 import dev.postage.report.compare.sides.SideMeter;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Compares a project's JMH benchmarks with their cost at an earlier commit.
@@ -26,7 +29,12 @@ import java.util.Map;
  * @param notes receives sentences about benchmarks that were not checked, or not run as they ask to be
  */
 public record ProjectBenchmarks(
-        Checkout checkout, Commit base, Commit now, List<ScopedLimit> limits, List<String> notes) {
+        Checkout checkout,
+        Commit base,
+        Commit now,
+        List<ScopedLimit> limits,
+        MethodComparison methods,
+        List<String> notes) {
 
     /**
      * Measures the cases that the change can reach, and ends with the later commit: one report for each module that has any.
@@ -85,6 +93,9 @@ public record ProjectBenchmarks(
         Side old = new Side(base.name(), configuration, before.cases(), () -> checkout.build(base));
         Side present = new Side(now.name(), configuration, cases, () -> checkout.build(now));
         return new BenchmarkComparison(meter.onNewest(checkout.jdks(module.name()), notes::add), old, present, notes)
-                .results(limits, List.of());
+                .results(
+                        limits,
+                        List.of(),
+                        Optional.of(new ScenarioMethods(methods, after.code().editedSince(before.code()))));
     }
 }

@@ -4,6 +4,8 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.methods.MethodComparison;
+import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.compare.sides.Side;
 import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.compare.sides.TwoSides;
@@ -34,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -43,7 +46,12 @@ import java.util.stream.Collectors;
  * @param notes receives sentences about scenarios that have nothing to be compared with
  */
 public record ProjectScenarios(
-        Checkout checkout, Commit base, Commit now, List<ScopedLimit> limits, List<String> notes) {
+        Checkout checkout,
+        Commit base,
+        Commit now,
+        List<ScopedLimit> limits,
+        MethodComparison methods,
+        List<String> notes) {
     private static final String NOT_IN_TURNS =
             "The commits were timed one after the other, so a change in the machine's load would skew the time ratios.";
 
@@ -66,8 +74,8 @@ public record ProjectScenarios(
 
     private ReportDocument compare(SideMeter meter, Side before, Side after)
             throws LaunchException, IOException, InterruptedException {
-        TwoSides.Reports reports =
-                new TwoSides(meter, ProjectScenarios::series, before, after, limits).compare(List.of());
+        TwoSides sides = new TwoSides(meter, ProjectScenarios::series, before, after, limits);
+        TwoSides.Reports reports = sides.tabulate(sides.compare(List.of()), new ScenarioMethods(methods, Set.of()));
         for (ScenarioResult result : reports.before().results()) {
             if (result instanceof Failed failed) {
                 notes.add(failed.scenario() + " fails with " + base.name() + ": " + failed.reason());

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.sides;
 
+import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -29,15 +31,21 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
      * Measures both sides, and ends with the later one. A case that is broken on both sides only gets a note.
      *
      * @param packages the packages whose lines are charged; empty for the program's own
+     * @param table receives the costs of changed methods, if the sides are commits
      */
-    public List<ScenarioResult> results(List<ScopedLimit> limits, List<String> packages)
+    public List<ScenarioResult> results(
+            List<ScopedLimit> limits, List<String> packages, Optional<ScenarioMethods> table)
             throws LaunchException, IOException, InterruptedException {
         Side countable = after.where(this::isCountable);
         List<String> names = countable.selection().names();
         Side shared = before.where(old -> names.contains(old.name()));
         ScenarioPlan any = after.cases().get(0).plan();
         RunSeries series = SideMeter.quickestSeries(any, meter.messages().deliveries());
-        TwoSides.Reports reports = new TwoSides(meter, side -> series, shared, countable, limits).compare(packages);
+        TwoSides sides = new TwoSides(meter, side -> series, shared, countable, limits);
+        TwoSides.Reports reports = sides.compare(packages);
+        if (table.isPresent()) {
+            reports = sides.tabulate(reports, table.get());
+        }
         Map<String, ScenarioResult> earlier = new HashMap<>();
         reports.before().results().forEach(result -> earlier.put(result.scenario(), result));
         return reports.after().results().stream()

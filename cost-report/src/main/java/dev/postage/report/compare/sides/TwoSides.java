@@ -1,6 +1,7 @@
 package dev.postage.report.compare.sides;
 
 import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.compare.sides.SideMeter.Task;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Cost;
@@ -29,12 +30,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -45,6 +48,9 @@ import java.util.stream.Stream;
 public final class TwoSides {
     /** Lines take two more JVMs each, and one regression tends to fail many cases. The rest still name methods. */
     private static final int MAX_WITH_LINES = 10;
+
+    /** The table of changed methods may ask for the lines of one case in this many, rounded up. */
+    private static final int CASES_PER_TABLE_RUN = 10;
 
     private final SideMeter meter;
     private final Function<Side, RunSeries> series;
@@ -80,6 +86,59 @@ public final class TwoSides {
         List<ScenarioResult> results = new ArrayList<>(now.results());
         results.replaceAll(result -> result instanceof Judged ? judged.get(result.scenario()) : result);
         return new Reports(old, new Report(results, false));
+    }
+
+    /**
+     * Adds the results of {@link #compare(List)} to the table of changed methods, measuring a few more by line.
+     *
+     * @return the results without their waste, because the table has the advice on changed lines
+     */
+    public Reports tabulate(Reports reports, ScenarioMethods table)
+            throws LaunchException, IOException, InterruptedException {
+        Function<Judged, Optional<Cost>> sameWork = judged -> earlier(judged.scenario())
+                .filter(old ->
+                        judged.comparable().isPresent() && !table.edited().contains(judged.scenario()))
+                .filter(old -> workOf(before, old).equals(workOf(after, judged.cost())));
+        Predicate<Judged> lacksLines = judged -> series.apply(after).lines() != LineRun.ALWAYS
+                && judged.cost().lines().lines().isEmpty()
+                && judged.cost().lines().problem().isEmpty();
+        List<Judged> cases = new ArrayList<>(reports.after().judged());
+        cases.sort(Comparator.comparing(lacksLines::test)
+                .thenComparingDouble(judged -> -ScenarioMethods.movement(sameWork.apply(judged), judged.cost())));
+        int repeated = 0;
+        for (Judged judged : cases) {
+            Optional<Cost> old = sameWork.apply(judged);
+            Cost now = judged.cost();
+            if (lacksLines.test(judged)
+                    && repeated * CASES_PER_TABLE_RUN < cases.size()
+                    && table.needsLines(old, now)) {
+                repeated++;
+                old = old.isPresent() ? Optional.of(withOwnLines(before, old.get())) : old;
+                now = withOwnLines(after, now);
+            }
+            table.add(old, now);
+        }
+        List<ScenarioResult> results = new ArrayList<>(reports.after().results());
+        results.replaceAll(result -> result instanceof Judged judged
+                ? judged.withLines(judged.cost().lines().withWaste(List.of()))
+                : result);
+        return new Reports(reports.before(), new Report(results, false));
+    }
+
+    /** The settings that decide how much work a case does. */
+    private static List<Object> workOf(Side side, Cost cost) {
+        ScenarioPlan plan = side.caseOf(cost).plan().atLargestSize();
+        return List.of(
+                cost.figures().messages(), plan.program().classPath().java().arguments(), plan.sizes(), plan.load());
+    }
+
+    private Cost withOwnLines(Side side, Cost cost) throws LaunchException, IOException, InterruptedException {
+        ScenarioPlan plan = plan(side, cost).atLargestSize();
+        return cost.withLines(rerun(
+                side,
+                cost,
+                1,
+                (engine, progress) -> engine.lines(plan, cost, ownCode(cost), Owners.standard(), progress)));
     }
 
     /** Compares one case that the caller has already counted on both sides, as a search of releases does. */

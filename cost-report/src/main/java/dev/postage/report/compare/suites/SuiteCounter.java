@@ -6,7 +6,6 @@ import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.builds.TestSelection;
 import dev.postage.report.compare.git.Commit;
-import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Counts the ordinary tests of a commit. The agent slows tests down, so those that fail run again without it. If that clears a
@@ -71,7 +69,7 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
             String module = troubles.keySet().iterator().next();
             throw checkout.failure(troubles.get(module).describe(module, commit.name()), first);
         }
-        return new CountedSuites(suites, outcomes, excused, recounted, mainCode(first), troubles, first);
+        return new CountedSuites(suites, outcomes, excused, recounted, first.mainCode(), troubles, first);
     }
 
     private Optional<SuiteAgent> agent(boolean longTimeouts) throws LaunchException {
@@ -123,14 +121,6 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
                         patient.counts().get(name),
                         row -> recounted.stream().anyMatch(test -> test.isRunOf(name, row)))
                 : ModuleCounts.read(folders(module), first.counts().get(name));
-    }
-
-    private static Map<String, List<CompiledClass>> mainCode(BuildResult result) throws IOException {
-        Map<String, List<CompiledClass>> classes = new TreeMap<>();
-        for (BuiltModule module : result.modules()) {
-            classes.put(module.name(), folders(module).classes(false));
-        }
-        return classes;
     }
 
     private static BuildFolders folders(BuiltModule module) {

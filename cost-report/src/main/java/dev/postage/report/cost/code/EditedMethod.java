@@ -1,6 +1,7 @@
 package dev.postage.report.cost.code;
 
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
 import java.util.NavigableSet;
 import java.util.Set;
 
@@ -17,4 +18,9 @@ public record EditedMethod(
         CodeChange change,
         NavigableSet<Integer> lines,
         NavigableSet<Integer> changedLines,
-        Set<String> kept) {}
+        Set<String> kept) {
+    /** Whether a line of a class is one of its changed lines. */
+    public boolean hasChanged(String className, int line) {
+        return changedLines.contains(line) && SourceNames.stable(className).equals(key.className());
+    }
+}

@@ -33,6 +33,7 @@ public final class Edits {
         classes = now.files().byName();
         changes = ChangedMethods.between(renamed, now);
         changes.stream()
+                .filter(change -> !change.key().className().contains("jmh_generated."))
                 .collect(Collectors.groupingBy(change -> change.key().className(), TreeMap::new, Collectors.toList()))
                 .forEach((name, inClass) -> add(classes.get(name), inClass));
     }

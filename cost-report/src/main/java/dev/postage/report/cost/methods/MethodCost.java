@@ -20,7 +20,7 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     public static final MethodCost NONE = new MethodCost(Counts.ZERO, Map.of());
 
     /** The label of {@link InclusiveCost#entries}. */
-    public static final String ENTRIES = "entries";
+    public static final String ENTRIES = InclusiveCost.ENTRIES;
 
     /** Converts what the agent recorded for a method, or for one call in it. */
     public static MethodCost of(InclusiveCost raw) {
