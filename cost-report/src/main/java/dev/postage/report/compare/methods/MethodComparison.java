@@ -100,7 +100,7 @@ public final class MethodComparison {
         double old =
                 (double) cost.before().map(ChangedMethod.Totals::instructions).orElse(0L);
         // for a new method and for moved work, the callers tell what it means, so they come first
-        return cost.ranTwice() && !cost.moved() ? (now - old) * (now - old) / Math.max(now, old) : now / (now + 1);
+        return old > 0 && !cost.moved() ? (now - old) * (now - old) / Math.max(now, old) : now / (now + 1);
     }
 
     private static Optional<String> digest(CodeChange change, SourceFiles sources) {

@@ -47,11 +47,11 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
         return direct > 0 ? direct : total.extra(ENTRIES);
     }
 
-    /** The instructions that it spends in direct calls of methods with this one's name. The class may be a supertype. */
+    /** The instructions that it spends in direct calls of methods with this one's name. The class may be any outside the JDK. */
     public long spentIn(MethodKey callee) {
         String name = callee.name().equals("<init>") ? callee.qualifiedName() : "#" + callee.name();
         return sites.keySet().stream()
-                .filter(site -> site.callee().endsWith(name))
+                .filter(site -> site.callee().endsWith(name) && !site.callee().startsWith("java."))
                 .mapToLong(site -> sites.get(site).instructions())
                 .sum();
     }
