@@ -58,7 +58,8 @@ final class CartCountsFile {
                 0,
                 "",
                 Optional.of(new CodeCounts.HandedOver(
-                        new Cost(handedOver, 0, 0), NONE, NONE, NONE, elsewhere, unfinished))));
+                        new Cost(handedOver, 0, 0), NONE, NONE, NONE, elsewhere, unfinished)),
+                List.of()));
         return this;
     }
 
