@@ -76,9 +76,9 @@ final class EntropyRuns {
                 "C",
                 "SOME_VARIABLE",
                 "that is not there otherwise",
-                // simulates another user's settings and another machine
+                // simulates another user's settings and another machine; less than 4 GB would be a heap cap
                 "JAVA_TOOL_OPTIONS",
-                "-ea -Duser.language=tr -Duser.country=TR -XX:MaxRAM=512m -XX:ActiveProcessorCount=" + processors);
+                "-ea -Duser.language=tr -Duser.country=TR -XX:MaxRAM=5g -XX:ActiveProcessorCount=" + processors);
     }
 
     private static String classPath() {
