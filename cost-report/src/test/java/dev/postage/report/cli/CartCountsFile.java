@@ -57,8 +57,8 @@ final class CartCountsFile {
                 handedOver > 0 ? List.of() : uses,
                 0,
                 "",
-                Optional.of(new CodeCounts.HandedOver(
-                        new Cost(handedOver, 0, 0), NONE, NONE, NONE, elsewhere, unfinished)),
+                Optional.of(
+                        new CodeCounts.HandedOver(new Cost(handedOver, 0, 0), NONE, NONE, NONE, elsewhere, unfinished)),
                 List.of()));
         return this;
     }
