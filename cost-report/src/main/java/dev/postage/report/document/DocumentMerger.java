@@ -99,8 +99,7 @@ final class DocumentMerger {
                         report.suites().stream().map(TestSuite::outcome)));
         Stream<ExitCode> methods = all.stream()
                 .flatMap(report -> ChangedMethod.in(report).stream())
-                .filter(ChangedMethod::fails)
-                .map(any -> ExitCode.LIMIT_BREACHED);
+                .map(method -> ExitPolicy.ofMethod(method.fails()));
         boolean failed = all.stream().anyMatch(report -> !report.failed().isEmpty());
         return ExitPolicy.merged(all.stream().map(ReportDocument::outcome), Stream.concat(parts, methods), failed);
     }

@@ -28,7 +28,7 @@ record Screen(int columns, int rows, Detail detail) {
     static final int COLUMNS = 120;
     private static final int LINES = 25;
     private static final int LINES_PER_FURTHER_FAILURE = 12;
-    private static final int LINES_OF_ENDING = 7;
+    private static final int LINES_OF_ENDING = 11;
     private static final int USUAL_ROWS = 4;
     private static final int USUAL_LIMITS = 6;
     private static final int FEWEST_LIMITS = 2;

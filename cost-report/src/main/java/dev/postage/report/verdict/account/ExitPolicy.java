@@ -29,6 +29,11 @@ public record ExitPolicy(boolean allChanges, boolean lacksModules, boolean other
         return stillBroken ? before : otherwise;
     }
 
+    /** The exit code of a changed method, given whether its doubling fails. */
+    public static ExitCode ofMethod(boolean fails) {
+        return fails ? ExitCode.LIMIT_BREACHED : ExitCode.WITHIN_LIMITS;
+    }
+
     /** Combines the exit codes of several reports and of the scenarios and suites that are their parts. */
     public static ExitCode merged(Stream<ExitCode> reports, Stream<ExitCode> parts, boolean failed) {
         // No part shows that its report was made with --ratchet, or that it checked nothing.

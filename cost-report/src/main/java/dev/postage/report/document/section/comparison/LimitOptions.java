@@ -11,13 +11,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The {@code --limit} options that accept all growth of an upgrade, ready to be pasted into a shell. */
 final class LimitOptions {
-    /** A limit for {@code *} loosens every row, so it is only offered if more than this many have grown. */
+    /** A limit for {@code *} loosens every row, so it is only offered for a single row, or if more than this many have grown. */
     private static final int MAX_NAMED = 2;
+
+    private static final int COLUMNS = 120;
 
     private LimitOptions() {}
 
@@ -31,14 +32,25 @@ final class LimitOptions {
             return new Content();
         }
         List<LimitCheck> all = rows.values().stream().flatMap(List::stream).toList();
-        Stream<String> options = grown.size() > MAX_NAMED
+        Stream<String> options = grown.size() > MAX_NAMED || rows.size() == 1
                 ? options("*", all)
                 : grown.stream().flatMap(row -> options(row, rows.get(row)));
         boolean own = broken(all).anyMatch(check -> check.limit().origin() instanceof Origin.CommandLine);
         return new Content()
                 .paragraph("If this growth is intended, "
                         + (own ? "replace each broken --limit with:" : "add this to the command:"))
-                .add(new Block.Verbatim(List.of(options.distinct().collect(Collectors.joining(" ")))));
+                .add(new Block.Verbatim(continued(options.distinct().toList())));
+    }
+
+    /** Breaks the lines as a shell expects. */
+    private static List<String> continued(List<String> options) {
+        List<String> lines = new ArrayList<>(options.subList(0, 1));
+        for (String option : options.subList(1, options.size())) {
+            String last = lines.remove(lines.size() - 1);
+            boolean fits = (last + " " + option + " \\").length() <= COLUMNS;
+            lines.addAll(fits ? List.of(last + " " + option) : List.of(last + " \\", option));
+        }
+        return lines;
     }
 
     /** Without those of cost tests, which no option reaches. */
