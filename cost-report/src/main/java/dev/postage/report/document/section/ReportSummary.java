@@ -123,14 +123,14 @@ final class ReportSummary {
                     + Numbers.whole(changed - account.uncheckedMethods().size()) + " of "
                     + PlainText.counted(changed, "changed method"));
         }
-        long dearer = ChangedMethod.in(report).stream()
+        long higher = ChangedMethod.in(report).stream()
                 .filter(method -> method.doubled().isPresent()
                         || method.costs().stream().anyMatch(cost -> !cost.moved() && cost.percent() >= NOTABLE_PERCENT))
                 .count();
-        if (dearer > 0
+        if (higher > 0
                 && (report.exitCode() == 0 || ChangedMethod.in(report).stream().anyMatch(ChangedMethod::fails))) {
-            parts.add((changed > 0 ? Numbers.whole(dearer) : PlainText.counted(dearer, "changed method"))
-                    + (dearer == 1 ? " costs more" : " cost more"));
+            parts.add((changed > 0 ? Numbers.whole(higher) : PlainText.counted(higher, "changed method"))
+                    + (higher == 1 ? " costs more" : " cost more"));
         }
         return String.join("; ", parts);
     }
