@@ -320,7 +320,7 @@ final class CompareMavenIT {
                         .replace("HashSet", "ArrayList")
                         .replace("red", "blue"));
         assertThat(shop.compareIn("tool").ends(3).out())
-                .contains("Postage-Accept: tool.Memo#get", "Postage-Accept: tool.Stock#<clinit>")
+                .contains("Postage-Accept: tool.Memo#get, tool.Stock#<clinit> +")
                 .containsPattern("\ntool\\.(Memo|Stock)\\S+ has changed, and 1 test")
                 .doesNotContain("tool.Label#");
     }
