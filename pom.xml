@@ -80,8 +80,6 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <slf4j.version>2.0.17</slf4j.version>
     <commons-statistics.version>1.1</commons-statistics.version>
-    <progressbar.version>0.10.1</progressbar.version>
-    <!-- The version progressbar brings. -->
     <jline.version>3.24.1</jline.version>
     <java-diff-utils.version>4.12</java-diff-utils.version>
     <shark.version>2.14</shark.version>
@@ -163,11 +161,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>me.tongfei</groupId>
-        <artifactId>progressbar</artifactId>
-        <version>${progressbar.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.qpid</groupId>

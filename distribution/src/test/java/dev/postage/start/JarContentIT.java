@@ -64,7 +64,7 @@ class JarContentIT {
                             .isNotNull());
         }
         assertThat(names(PostageJar.BUILT))
-                .contains(INSIDE + "licenses/jline.txt", INSIDE + "licenses/progressbar.txt")
+                .contains(INSIDE + "licenses/jline.txt")
                 .anyMatch(name -> name.matches(INSIDE + "jackson-core-.*/META-INF/NOTICE"))
                 .anyMatch(name -> name.matches(INSIDE + "maven-artifact-.*/META-INF/LICENSE"))
                 .anyMatch(name -> name.matches(INSIDE + "maven-artifact-.*/META-INF/NOTICE"));

@@ -22,7 +22,7 @@ final class PostageProcess {
     private static final String EXIT_CODE = "\0exit ";
 
     private static final long PROGRESS_SECONDS = 10;
-    private static final long LONGEST_SILENCE_SECONDS = 300;
+    private static final long PROGRESS_INTERVAL_SECONDS = 30;
     private static final long CLOSING_SECONDS = 60;
 
     private final Process process;
@@ -145,7 +145,7 @@ final class PostageProcess {
 
         void report() {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(dueNs - startNs);
-            dueNs += TimeUnit.SECONDS.toNanos(Math.min(3 * seconds, LONGEST_SILENCE_SECONDS));
+            dueNs += TimeUnit.SECONDS.toNanos(PROGRESS_INTERVAL_SECONDS);
             if (!test.isEmpty() && !"off".equals(System.getenv("POSTAGE_PROGRESS"))) {
                 BuildLog.print("Measuring " + test + where + " (" + seconds + " s so far)");
             }

@@ -27,7 +27,7 @@ public record PostageCommand(Path jar, Path directory, BuildLog log) {
     static final Map<String, String> NO_JOB_SUMMARY = Map.of(JOB_SUMMARY, "");
 
     /** How the lines begin in which a long command says what it is doing. A quiet build leaves them out. */
-    private static final String PROGRESS = "postage: still running after ";
+    private static final String PROGRESS = "postage: [";
 
     /** A JVM prints the options that it takes from the environment, and they may contain secrets. */
     private static final List<String> OPTION_VARIABLES =

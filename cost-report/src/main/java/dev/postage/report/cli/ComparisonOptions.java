@@ -31,6 +31,12 @@ final class ComparisonOptions {
     private boolean tests;
 
     @Option(
+            names = "--all-benchmarks",
+            description = "Measure every JMH benchmark that the change can reach. By default, benchmarks get about as"
+                    + " much time as the tests.")
+    private boolean allBenchmarks;
+
+    @Option(
             names = "--strict",
             description = "Fail ordinary tests on small growth too, such as one more object, and a changed method"
                     + " that costs twice as much.")
@@ -109,6 +115,9 @@ final class ComparisonOptions {
         if (tests && timed.isSet()) {
             throw new UsageException("--timed cannot be combined with --tests");
         }
+        if (tests && allBenchmarks) {
+            throw new UsageException("--all-benchmarks cannot be combined with --tests, which skips the benchmarks");
+        }
         // only validates, before anything is built
         limits(List.of());
         CommitOptions.Subject subject = tests ? CommitOptions.Subject.TESTS : usual;
@@ -117,6 +126,7 @@ final class ComparisonOptions {
                 strict,
                 requireChecked,
                 subject,
+                allBenchmarks,
                 arguments.program().orElse(List.of()),
                 included,
                 noAdvice.stream().map(Glob::new).toList());

@@ -1,5 +1,7 @@
 package dev.postage.report.compare;
 
+import dev.postage.report.compare.builds.Steps;
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.cache.SuiteCache;
@@ -30,6 +32,7 @@ import java.util.function.Consumer;
  * @param outputs the files that the command writes, which are no part of the user's change
  * @param chosenBase is told how the base was chosen, before anything is built
  * @param steps is told what is being built or tested
+ * @param verdicts is told each verdict that is known before the end
  */
 public record BranchComparison(
         Path directory,
@@ -37,10 +40,12 @@ public record BranchComparison(
         List<Path> outputs,
         Cleanup cleanup,
         Consumer<String> chosenBase,
-        Consumer<String> steps) {
+        Steps steps,
+        Findings.Verdicts verdicts) {
 
     /**
-     * Returns the final report, in which the costs that commit messages accept are waived.
+     * Returns the final report, in which the costs that commit messages accept are waived. If the thread is interrupted, it
+     * has the verdicts up to then, and a failure that names what is missing.
      *
      * @param setupHelp a command that explains how to write a first scenario
      * @throws ConfigurationException if a {@code postage.yaml} is invalid
@@ -48,7 +53,15 @@ public record BranchComparison(
      * @throws LaunchException if there is no base, or a side cannot be built or measured
      */
     public ReportDocument compare(BaseChoice choice, CommitOptions options, SideMeter meter, String setupHelp)
-            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
+            throws ConfigurationException, LimitException, LaunchException, IOException {
+        Findings findings = new Findings(verdicts, List.of("comparison"));
+        return findings.<ConfigurationException, LimitException>untilStopped(
+                () -> prepared(choice, options, meter, findings).compare(meter, setupHelp));
+    }
+
+    private CommitComparison prepared(BaseChoice choice, CommitOptions options, SideMeter meter, Findings findings)
+            throws LimitException, LaunchException, IOException, InterruptedException {
+        steps.detail("reading the repository");
         Path folder = TempFolder.make(cleanup).toRealPath();
         WorkingCopy repository = new WorkingCopy(directory, folder, cleanup);
         repository.include(options.included());
@@ -60,9 +73,9 @@ public record BranchComparison(
         accepting.warnings().forEach(meter.engines()::note);
         SuiteCache cache = new SuiteCache(repository, environment, meter.engines()::note);
         Checkout checkout = new Checkout(repository, folder, options, cleanup, steps);
-        ReportDocument report =
-                new CommitComparison(checkout, base, now, options, cache, folder).compare(meter, setupHelp);
-        return new Account(withNotes(chosen.notes(), accepting.applyTo(report))).settled(options.requireChecked());
+        findings.settleWith(report ->
+                new Account(withNotes(chosen.notes(), accepting.applyTo(report))).settled(options.requireChecked()));
+        return new CommitComparison(new TestComparison(checkout, base, now, options, cache, folder), findings);
     }
 
     private List<Path> excluded(Path scratch) throws IOException {
@@ -80,6 +93,6 @@ public record BranchComparison(
         Upgrade upgrade = report.upgrade().orElseThrow();
         List<String> all = new ArrayList<>(notes);
         all.addAll(upgrade.notes());
-        return report.of(new Upgrade(upgrade.jars(), all, upgrade.changedMethods()));
+        return report.of(new Upgrade(upgrade.jars(), all, upgrade.changedMethods(), upgrade.benchmarksOverBudget()));
     }
 }

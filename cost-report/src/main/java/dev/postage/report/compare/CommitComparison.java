@@ -1,5 +1,8 @@
 package dev.postage.report.compare;
 
+import dev.postage.report.compare.sides.Findings;
+import java.util.HashSet;
+import java.util.OptionalLong;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
@@ -44,221 +47,182 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Compares what a project's messages and tests cost now with what they cost at one of its commits. For one use on one thread. */
-public final class CommitComparison {
+final class CommitComparison {
+    private static final String TESTS = "tests";
+    private static final String SCENARIOS = "scenarios";
+    private static final String COST_TESTS = "cost tests";
+    private static final String BENCHMARKS = "benchmarks";
+
+    private final TestComparison tests;
     private final Checkout checkout;
     private final Commit base;
     private final Commit now;
     private final CommitOptions options;
-    private final SuiteCache cache;
-    private final Path folder;
-    private final Map<String, ReportDocument> reports = new LinkedHashMap<>();
-    private final List<String> notes = new ArrayList<>();
-    private final Set<String> uncheckedModules = new TreeSet<>();
+    private final Findings findings;
+    private final List<ScopedLimit> limits = new ArrayList<>();
     private List<String> unmatchedLimits;
+    private Optional<CountedSuites> suites = Optional.empty();
     private Optional<MethodComparison> methods = Optional.empty();
 
-    /** @param folder for files of this measurement alone */
-    public CommitComparison(
-            Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
-        this.checkout = checkout;
-        this.base = base;
-        this.now = now;
-        this.options = options;
-        this.cache = cache;
-        this.folder = folder;
+    /** @throws LimitException if a limit is malformed */
+    CommitComparison(TestComparison tests, Findings findings) throws LimitException {
+        this.tests = tests;
+        this.checkout = tests.checkout();
+        this.base = tests.base();
+        this.now = tests.now();
+        this.options = tests.options();
+        this.findings = findings;
         this.unmatchedLimits = options.limits();
+        for (String limit : options.limits()) {
+            limits.add(ScopedLimit.parse(limit));
+        }
     }
 
     /**
-     * Measures both sides. The working tree comes first, because its build shows what there is to measure, and which JDK and
-     * libraries cached counts must match.
+     * Measures the tests, then the scenarios, and the benchmarks last. The working tree comes first, because its build shows
+     * what there is to measure, and which JDK and libraries cached counts must match.
      *
      * @param setupHelp a command that explains how to write a first scenario
      * @throws LaunchException if a side cannot be built or measured at all, or if there is nothing to measure
      * @throws ConfigurationException if a {@code postage.yaml} is invalid
-     * @throws LimitException if a limit is malformed, matches nothing, or cannot apply to ordinary tests
+     * @throws LimitException if a limit matches nothing, or cannot apply to ordinary tests
      */
-    public ReportDocument compare(SideMeter meter, String setupHelp)
+    ReportDocument compare(SideMeter meter, String setupHelp)
             throws LaunchException, ConfigurationException, LimitException, InterruptedException {
         try {
-            if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios()) {
-                compareTests();
+            if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios(furtherParts())) {
+                suites = Optional.of(tests.countWorkingTree())
+                        .filter(counted -> !counted.suites().isEmpty());
             }
-            if (options.subject() != Subject.TESTS && hasScenariosOrBenchmarks()) {
-                compareScenarios(meter);
+            List<String> further = options.subject() == Subject.TESTS ? List.of() : furtherParts();
+            findings.expect(Stream.concat(suites.map(any -> TESTS).stream(), further.stream())
+                    .toList());
+            if (suites.isPresent()) {
+                compareTests(suites.get(), further);
             }
-            if (reports.isEmpty()) {
-                throw new LaunchException(
-                        notes.isEmpty()
-                                ? "there is nothing to measure: the build ran no tests. If they need a profile, goal or task, put it after '--'."
-                                        + " To write a first scenario, see: " + setupHelp
-                                : "nothing was measured. " + String.join(" ", notes));
+            if (!further.isEmpty()) {
+                compareFurther(meter, further);
             }
+            requireReports(setupHelp);
             SuiteComparisonNotes.outsideTheBuild(checkout.changedElsewhere(base, now))
-                    .ifPresent(notes::add);
-            return document();
+                    .ifPresent(findings.notes()::add);
+            return findings.report();
         } catch (IOException | UncheckedIOException | DocumentException e) {
             throw new LaunchException("a file of the build cannot be read: " + e.getMessage());
         }
     }
 
-    private boolean hasScenarios() throws LaunchException, IOException, InterruptedException {
+    /** What the working tree has besides ordinary tests, in the order in which it is measured. */
+    private List<String> furtherParts() throws LaunchException, ConfigurationException, IOException, InterruptedException {
         List<BuiltModule> modules = checkout.build(now);
-        return modules.stream().anyMatch(ProjectScenarios::existIn)
-                || !ProjectCostTests.find(modules).isEmpty();
+        List<String> parts = new ArrayList<>();
+        if (modules.stream().anyMatch(ProjectScenarios::existIn)) {
+            parts.add(SCENARIOS);
+        }
+        if (!ProjectCostTests.find(modules).isEmpty()) {
+            parts.add(COST_TESTS);
+        }
+        if (!ModuleBenchmarks.mayExistIn(modules).isEmpty() || ModuleBenchmarks.areListedIn(modules)) {
+            parts.add(BENCHMARKS);
+        }
+        return parts;
     }
 
-    private boolean hasScenariosOrBenchmarks() throws LaunchException, IOException, InterruptedException {
-        for (BuiltModule module : checkout.build(now)) {
-            if (ModuleBenchmarks.mayExistIn(module)) {
-                return true;
-            }
-        }
-        return hasScenarios();
+    private static boolean hasScenarios(List<String> parts) {
+        return parts.contains(SCENARIOS) || parts.contains(COST_TESTS);
     }
 
-    private void compareScenarios(SideMeter meter)
-            throws LaunchException, ConfigurationException, LimitException, IOException, DocumentException,
-                    InterruptedException {
-        List<ScopedLimit> limits = new ArrayList<>();
-        for (String limit : options.limits()) {
-            limits.add(ScopedLimit.parse(limit));
+    private void compareTests(CountedSuites counted, List<String> further)
+            throws LaunchException, LimitException, IOException, InterruptedException {
+        unmatchedLimits = counted.unmatched(options.limits());
+        if (!unmatchedLimits.isEmpty() && further.isEmpty()) {
+            throw new LimitException(
+                    unmatchedLimits.get(0), "matches no test. Use a pattern for package.Class.method or an endpoint");
         }
-        List<String> scenarioNotes = new ArrayList<>();
-        ProjectCostTests tests = new ProjectCostTests(base.name(), folder.resolve("tests"));
+        methods = Optional.of(tests.compare(counted, findings));
+        finish(TESTS);
+    }
+
+    private void compareFurther(SideMeter meter, List<String> parts)
+            throws LaunchException, ConfigurationException, IOException, DocumentException, InterruptedException {
         if (methods.isEmpty()) {
             methods = Optional.of(
                     new MethodComparison(BuiltCode.of(checkout.mainCode(base)).editsIn(checkout.mainCode(now))));
         }
-        tests.measureBase(checkout, base);
-        // a module may be called "scenarios" too
-        new ProjectScenarios(checkout, base, now, limits, methods.get(), scenarioNotes)
-                .compare(meter)
-                .forEach((name, report) -> reports.put(reports.containsKey(name) ? "postage.yaml" : name, report));
-        new ProjectBenchmarks(checkout, base, now, limits, methods.get(), notes)
-                .compare(meter, !reports.isEmpty())
-                .forEach((name, report) -> reports.put(reports.containsKey(name) ? name + " (JMH)" : name, report));
-        List<String> names = reports.values().stream()
-                .flatMap(report -> report.scenarios().stream())
-                .map(ReportDocument.Entry::name)
+        if (parts.contains(SCENARIOS)) {
+            new ProjectScenarios(checkout, base, now, limits, methods.get(), findings).compare(meter);
+            finish(SCENARIOS);
+        }
+        Set<String> costTests = parts.contains(COST_TESTS) ? compareCostTests(methods.get()) : Set.of();
+        if (parts.contains(BENCHMARKS)) {
+            // scenarios and cost tests need more of a build than its classes
+            if (suites.isPresent() && !hasScenarios(parts)) {
+                new BenchmarkClasses(checkout, tests.cache(), suites.get()).share(base, now);
+            }
+            long effort = suites.map(CountedSuites::effort).orElse(0L);
+            new ProjectBenchmarks(checkout, base, now, limits, methods.get(), findings)
+                    .compare(meter, options.allBenchmarks() ? OptionalLong.empty() : OptionalLong.of(effort));
+            finish(BENCHMARKS);
+        }
+        requireMatchedLimits(costTests);
+    }
+
+    /** Returns the names of the cost tests. */
+    private Set<String> compareCostTests(MethodComparison changed)
+            throws LaunchException, IOException, DocumentException, InterruptedException {
+        ProjectCostTests costTests =
+                new ProjectCostTests(base.name(), tests.folder().resolve("tests"));
+        costTests.measureBase(checkout, base);
+        Set<String> names = new HashSet<>();
+        costTests.compare(checkout, now).forEach((label, report) -> {
+            findings.put(label, new AdviceFilter(changed::isNew).applyTo(report));
+            report.scenarios().forEach(entry -> names.add(entry.name()));
+        });
+        findings.notes().addAll(costTests.notes());
+        finish(COST_TESTS);
+        return names;
+    }
+
+    private void requireMatchedLimits(Set<String> costTests) throws LaunchException {
+        List<String> names = findings.scenarios().stream()
+                .filter(name -> !costTests.contains(name))
                 .toList();
-        for (String limit : unmatchedLimits) {
-            if (ScopedLimit.parse(limit).fitsNone(names)) {
+        for (int i = 0; i < limits.size(); i++) {
+            if (unmatchedLimits.contains(options.limits().get(i)) && limits.get(i).fitsNone(names)) {
                 throw new LaunchException("a --limit matches no scenario of a postage.yaml. The scenarios are "
                         + String.join(", ", names) + "; cost tests set their limits in @MessageCost");
             }
         }
-        AdviceFilter onChangedLines = new AdviceFilter(methods.get()::isNew);
-        tests.compare(checkout, now).forEach((name, report) -> reports.put(name, onChangedLines.applyTo(report)));
-        notes.addAll(scenarioNotes);
-        notes.addAll(tests.notes());
     }
 
-    private void compareTests() throws LaunchException, LimitException, IOException, InterruptedException {
-        Files.write(changedFiles(), checkout.changedFileNames(base, now));
-        CountedSuites suites = countWorkingTree();
-        if (suites.suites().isEmpty()) {
-            return;
-        }
-        unmatchedLimits = suites.unmatched(options.limits());
-        if (!unmatchedLimits.isEmpty() && (options.subject() == Subject.TESTS || !hasScenariosOrBenchmarks())) {
-            throw new LimitException(
-                    unmatchedLimits.get(0), "matches no test. Use a pattern for package.Class.method or an endpoint");
-        }
-        // once it is committed or merged, the working tree is the base of the next comparison
-        save(now, suites);
-        Optional<SavedSuites> cached = cachedBase(suites);
-        Optional<CountedSuites> counted = cached.isPresent()
-                ? Optional.empty()
-                : Optional.of(counter(base).count(List.of()));
-        SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
-        judge(
-                new MovedTests(before, suites).followed(),
-                counted,
-                checkout.movedToNewerJdk() ? counter(now).count(List.of()) : suites);
-    }
-
-    /** @param counted the base's run; empty if its counts came from the cache */
-    private void judge(SavedSuites before, Optional<CountedSuites> counted, CountedSuites suites)
-            throws LimitException, IOException, InterruptedException {
-        methods = Optional.of(new MethodComparison(before.code().editsIn(suites.classes())));
-        reports.putAll(new SuiteComparison(base.name(), before, suites, options.limits(), options.strict())
-                .reports(counter(now), methods.get(), folder));
-        Stream.concat(Stream.of(suites), counted.stream())
-                .map(CountedSuites::lackingCounts)
-                .forEach(uncheckedModules::addAll);
-        uncheckedModules.addAll(before.troubles().keySet());
-        notes.addAll(new SuiteComparisonNotes(base.name(), before, counted, suites).sentences());
-        notes.addAll(suites.build().adjustments().notes());
-        notes.addAll(before.notes());
-        if (!new Account(ReportDocument.merged(reports)).uncheckedMethods().isEmpty()) {
-            suites.build().adjustments().howToRunOtherTests().ifPresent(notes::add);
+    private void requireReports(String setupHelp) throws LaunchException {
+        if (!findings.hasReports()) {
+            throw new LaunchException(
+                    findings.notes().isEmpty()
+                            ? "there is nothing to measure: the build ran no tests. If they need a profile, goal or task, put it after '--'."
+                                    + " To write a first scenario, see: " + setupHelp
+                            : "nothing was measured. " + String.join(" ", findings.notes()));
         }
     }
 
-    /** A limit may be meant for any module, and a change that reaches no tests still gets a report. */
-    private CountedSuites countWorkingTree() throws LaunchException, IOException, InterruptedException {
-        if (options.limits().isEmpty() && options.subject() != Subject.SCENARIOS_OR_TESTS) {
-            checkout.limitToChange(base, now);
-        }
-        CountedSuites reached = counter(now).count(List.of());
-        if (!reached.suites().isEmpty() || reached.build().unreached().isEmpty()) {
-            return reached;
-        }
-        checkout.includeAll();
-        return counter(now).count(List.of());
-    }
-
-    /** If the libraries have changed, only a build of the base can tell what its snapshots and version ranges resolve to today. */
-    private Optional<SavedSuites> cachedBase(CountedSuites suites)
-            throws LaunchException, IOException, InterruptedException {
-        Optional<SavedSuites> found = cache.find(base, checkout.description(), libraries(now), suites);
-        if (found.isPresent() || !cache.mayHave(base, checkout.description(), libraries(now), suites)) {
-            return found;
-        }
-        checkout.build(base);
-        return cache.find(base, checkout.description(), libraries(base), suites);
-    }
-
-    private SavedSuites save(Commit commit, CountedSuites counted)
-            throws LaunchException, IOException, InterruptedException {
-        SavedSuites saved = SavedSuites.of(counted, folder);
-        cache.add(commit, checkout.description(), libraries(commit), counted, saved);
-        return saved;
-    }
-
-    private SuiteCounter counter(Commit commit) {
-        return new SuiteCounter(checkout, commit, cache.classFolder(folder), changedFiles());
-    }
-
-    private Path changedFiles() {
-        return folder.resolve("changed-files");
-    }
-
-    /** A base that was not built is assumed to use the libraries of the working tree. */
-    private Map<String, List<Jar>> libraries(Commit commit) {
-        return checkout.libraries(commit).or(() -> checkout.libraries(now)).orElseThrow();
+    private void finish(String part) throws LaunchException, IOException, InterruptedException {
+        JarChanges changes = new JarChanges(jars(base), jars(now));
+        List<BuiltModule> modules = checkout.build(now);
+        findings.finish(
+                part,
+                new Upgrade(
+                        changes.list(artifact -> modules.stream()
+                                .anyMatch(module -> module.declared().contains(artifact))),
+                        Stream.concat(changes.notes().stream(), checkout.notes().stream())
+                                .toList(),
+                        methods.map(all -> all.result(modules, options)).orElse(List.of()),
+                        List.of()));
     }
 
     private List<Jar> jars(Commit commit) {
-        return libraries(commit).values().stream()
+        return tests.libraries(commit).values().stream()
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-    }
-
-    private ReportDocument document() throws LaunchException, IOException, InterruptedException {
-        JarChanges changes = new JarChanges(jars(base), jars(now));
-        List<BuiltModule> modules = checkout.build(now);
-        return new Account(ReportDocument.merged(reports))
-                .lacking(List.copyOf(uncheckedModules))
-                .of(new Upgrade(
-                        changes.list(artifact -> modules.stream()
-                                .anyMatch(module -> module.declared().contains(artifact))),
-                        Stream.of(changes.notes(), checkout.notes(), notes)
-                                .flatMap(List::stream)
-                                .distinct()
-                                .toList(),
-                        methods.map(all -> all.result(modules, options)).orElse(List.of())));
     }
 }

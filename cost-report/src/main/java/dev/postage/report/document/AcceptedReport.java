@@ -84,7 +84,8 @@ public final class AcceptedReport {
                                 .filter(doubled::contains)
                                 .map(own -> acceptor.acceptances(List.of(own.excess()))
                                         .get(0))))
-                        .toList());
+                        .toList(),
+                upgrade.benchmarksOverBudget());
     }
 
     private Measured accepted(Measured measured) {

@@ -71,6 +71,11 @@ public record Account(ReportDocument report) {
                 .toList();
     }
 
+    /** The benchmarks that a comparison of commits left out to save time. */
+    public List<String> benchmarksOverBudget() {
+        return report.upgrade().map(Upgrade::benchmarksOverBudget).orElse(List.of());
+    }
+
     /** Whether a check was asked for, and no row has a result. */
     public boolean checkedNothing() {
         boolean asked = report.upgrade().isPresent()

@@ -9,21 +9,24 @@ import java.util.stream.Stream;
  * @param jars the jars that differ, starting with those that the user named
  * @param notes warnings that the two sides may not do the same work
  * @param changedMethods the new and changed methods, if the sides are commits
+ * @param benchmarksOverBudget the names of the benchmarks that were not measured, to save time
  */
 public record Upgrade(
         List<JarChange> jars,
         List<String> notes,
-        @OmittedIfEmpty List<ChangedMethod> changedMethods) {
+        @OmittedIfEmpty List<ChangedMethod> changedMethods,
+        @OmittedIfEmpty List<String> benchmarksOverBudget) {
 
     public Upgrade {
         jars = List.copyOf(jars);
         notes = List.copyOf(notes);
         changedMethods = List.copyOf(changedMethods);
+        benchmarksOverBudget = List.copyOf(benchmarksOverBudget);
     }
 
     /** An upgrade that changes none of the project's methods. */
     public Upgrade(List<JarChange> jars, List<String> notes) {
-        this(jars, notes, List.of());
+        this(jars, notes, List.of(), List.of());
     }
 
     /** The union of both, without duplicates. */
@@ -32,6 +35,9 @@ public record Upgrade(
                 Stream.concat(jars.stream(), other.jars.stream()).distinct().toList(),
                 Stream.concat(notes.stream(), other.notes.stream()).distinct().toList(),
                 Stream.concat(changedMethods.stream(), other.changedMethods.stream())
+                        .distinct()
+                        .toList(),
+                Stream.concat(benchmarksOverBudget.stream(), other.benchmarksOverBudget.stream())
                         .distinct()
                         .toList());
     }

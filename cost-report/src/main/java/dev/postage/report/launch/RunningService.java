@@ -135,7 +135,7 @@ public final class RunningService implements AutoCloseable {
 
     private String reason(ProcessResult result) {
         if (result.timedOut()) {
-            return " did not finish within " + TimeLimit.seconds(launcher.limit())
+            return TimeLimit.EXCEEDED + TimeLimit.seconds(launcher.limit())
                     + " and was killed. Check that it stops after {n} requests, or raise the time limit";
         }
         return " failed with exit code " + result.exitCode().orElseThrow()

@@ -102,7 +102,7 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
 
     private String testFailure(ProcessResult result) {
         if (result.timedOut()) {
-            return "the JVM that measures the test did not finish within " + TimeLimit.seconds(limit)
+            return "the JVM that measures the test" + TimeLimit.EXCEEDED + TimeLimit.seconds(limit)
                     + ". Check that the test does not hang, or lower 'messages' in @MessageCost";
         }
         return result.lastLines().stream()
@@ -114,7 +114,7 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
 
     private String failure(ProcessResult result) {
         if (result.timedOut()) {
-            return " did not finish within " + TimeLimit.seconds(limit)
+            return TimeLimit.EXCEEDED + TimeLimit.seconds(limit)
                     + " and was killed. Check that it does not hang, or raise the time limit";
         }
         int exitCode = result.exitCode().orElseThrow();

@@ -2,41 +2,37 @@ package dev.postage.report.cli.bench;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.Progress;
+import dev.postage.report.cli.session.RunCounter;
 import dev.postage.report.compare.throughput.ThroughputProgress;
-import java.util.Optional;
-import me.tongfei.progressbar.ProgressBar;
 
-/** The progress of throughput runs: a bar on a terminal, and otherwise a line now and then. */
+/** Shows the progress of throughput runs. Not thread-safe. */
 public final class BenchProgress implements ThroughputProgress {
-    private static final int UNKNOWN = -1;
-
-    private final Optional<ProgressBar> bar;
+    private final RunCounter counter;
     private final Progress.Activity activity;
+    private int finished;
 
     public BenchProgress(Console console) {
-        bar = console.showsProgress() ? Optional.of(console.progressBar(UNKNOWN)) : Optional.empty();
-        activity = console.progress().begin("preparing the runs", bar.isPresent());
+        counter = console.progress().runs();
+        activity = console.progress().begin("preparing the runs");
     }
 
     @Override
     public void expectRuns(int runs) {
-        bar.ifPresent(drawn -> drawn.maxHint(runs));
+        counter.expect(runs - finished);
     }
 
     @Override
     public void beginRun(String what, long messages) {
-        activity.describe(what + " with n = " + messages);
-        bar.ifPresent(drawn -> drawn.setExtraMessage(" " + what + ", " + messages));
+        activity.describe(counter.next() + " (" + what + " with n = " + messages + ")");
     }
 
     @Override
     public void endRun() {
-        bar.ifPresent(ProgressBar::step);
+        finished++;
     }
 
     @Override
     public void close() {
         activity.close();
-        bar.ifPresent(ProgressBar::close);
     }
 }

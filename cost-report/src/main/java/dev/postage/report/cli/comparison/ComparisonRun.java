@@ -174,7 +174,8 @@ public record ComparisonRun(
                 writer.destinations(),
                 session.cleanup(),
                 base -> console.err().println("Comparing the working tree with " + base),
-                console.progress().begin("reading the repository")::describe);
+                console.progress(),
+                new EarlyVerdicts(console));
         SideMeter meter = new SideMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);
         return write(comparison.compare(
                 choice, options, meter, typed.running("init", "--help").toString()));

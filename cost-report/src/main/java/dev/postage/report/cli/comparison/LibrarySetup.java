@@ -39,8 +39,7 @@ public record LibrarySetup(String name, List<String> others, List<String> source
                 others.stream().map(other -> parsed(other, Dependency::parse)).toList();
         Maven maven = Maven.installed(
                 session.console().environment(), session.console().directory());
-        // releases are fetched and measured on demand, until the result is written
-        session.console().progress().begin("comparing releases of " + name);
+        session.step("finding the releases of " + name);
         Cleanup cleanup = session.cleanup();
         return new ReleaseMeasurements(
                 new ClientProgram(library, session.timed(plan), sources, preparation),

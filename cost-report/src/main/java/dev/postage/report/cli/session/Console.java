@@ -14,10 +14,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import me.tongfei.progressbar.ConsoleProgressBarConsumer;
-import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
 
 /**
  * The streams, environment and working directory of a command.
@@ -41,7 +37,6 @@ public record Console(
         SummaryLine summary,
         Progress progress) {
     private static final int USUAL_WIDTH = 80;
-    private static final int REDRAW_INTERVAL_MS = 500;
     private static final Pattern COLUMNS = Pattern.compile("(?<![0-9])[1-9][0-9]{0,3}$");
 
     public Console {
@@ -76,7 +71,7 @@ public record Console(
         return new PrintStream(progress.yieldingTo(new FileOutputStream(descriptor)), true, StandardCharsets.UTF_8);
     }
 
-    /** Whether to show progress: on a terminal, but not on a build server. */
+    /** Whether progress is a line that updates itself: on a terminal, but not on a build server. */
     public boolean showsProgress() {
         return errIsTerminal && BuildServer.variable(environment).isEmpty();
     }
@@ -122,19 +117,6 @@ public record Console(
         if (file.isPresent()) {
             OutputFile.write(directory.resolve(file.get()), text.get());
         }
-    }
-
-    /** Starts a progress bar on {@code err}, which disappears when it is closed. */
-    public ProgressBar progressBar(int runs) {
-        return new ProgressBarBuilder()
-                .setTaskName("runs")
-                .setInitialMax(runs)
-                .setStyle(ProgressBarStyle.ASCII)
-                .setUpdateIntervalMillis(REDRAW_INTERVAL_MS)
-                .continuousUpdate()
-                .clearDisplayOnFinish()
-                .setConsumer(new ConsoleProgressBarConsumer(err, width()))
-                .build();
     }
 
     /** The number of columns of the terminal that {@code err} goes to. */

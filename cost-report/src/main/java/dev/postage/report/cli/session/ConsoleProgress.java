@@ -12,26 +12,19 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import me.tongfei.progressbar.ProgressBar;
 
 /** Shows on {@code err} how a measurement proceeds, and the last lines of a program that failed. */
 public final class ConsoleProgress implements Engines.Display, PreviewListener {
     private final Console console;
-    private final boolean drawsBar;
     private final Queue<String> notes = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger begun = new AtomicInteger();
     private final Progress.Activity activity;
     private volatile Optional<Consumer<Report>> preview = Optional.empty();
     private volatile String purpose = "";
-    private volatile int runs;
     private volatile boolean severalScenarios;
-    private volatile Optional<ProgressBar> bar = Optional.empty();
 
-    /** @param drawsBar whether a terminal gets a bar, instead of a line for each run */
-    ConsoleProgress(Console console, boolean drawsBar) {
+    ConsoleProgress(Console console) {
         this.console = console;
-        this.drawsBar = drawsBar;
-        this.activity = console.progress().begin("preparing the runs", drawsBar && console.showsProgress());
+        this.activity = console.progress().begin("preparing the runs");
     }
 
     /** Has the results printed while their source lines are still being measured. */
@@ -43,13 +36,8 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
     @Override
     public void counted(List<ScenarioResult> results) {
         if (preview.isPresent() && results.stream().allMatch(Judged.class::isInstance)) {
-            // a bar would be drawn over the table
-            bar.ifPresent(ProgressBar::close);
             preview.get().accept(new Report(results, false));
             purpose = "finding the expensive lines, ";
-            if (drawsBar && console.showsProgress()) {
-                bar = Optional.of(console.progressBar(Math.max(1, runs - begun.get())));
-            }
         }
     }
 
@@ -60,12 +48,7 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
 
     @Override
     public void begins(int runs) {
-        this.runs = runs;
-        begun.set(0);
-        if (drawsBar && console.showsProgress()) {
-            bar.ifPresent(ProgressBar::close);
-            bar = Optional.of(console.progressBar(runs));
-        }
+        console.progress().runs().expect(runs);
     }
 
     @Override
@@ -82,21 +65,10 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
         }
     }
 
+    /** Synchronized so that parallel runs show their numbers in order. */
     @Override
-    public void runBegins(String scenario, long deliveries) {
-        bar.ifPresent(drawn -> drawn.setExtraMessage(" " + scenario + ", " + deliveries));
-        int number = begun.incrementAndGet();
-        String run = purpose + "run " + number + " of " + Math.max(number, runs);
-        String subject = scenario + " with n = " + deliveries;
-        activity.describe(run + " (" + subject + ")");
-        if (!drawsBar && console.showsProgress()) {
-            console.err().println(run + ": " + subject);
-        }
-    }
-
-    @Override
-    public void runEnds(String scenario, long deliveries) {
-        bar.ifPresent(ProgressBar::step);
+    public synchronized void runBegins(String scenario, long deliveries) {
+        activity.describe(purpose + console.progress().runs().next() + " (" + scenario + " with n = " + deliveries + ")");
     }
 
     @Override
@@ -120,6 +92,5 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
     @Override
     public void close() {
         activity.close();
-        bar.ifPresent(ProgressBar::close);
     }
 }

@@ -1,5 +1,7 @@
 package dev.postage.report.cli.session;
 
+import dev.postage.report.document.format.GitHubAnnotations;
+import dev.postage.report.compare.builds.Steps;
 import dev.postage.report.document.text.PlainText;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -10,38 +12,60 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Says what a long command is doing: in one updating line in a terminal, and in a few lines in a log. It is silent for the first ten
- * seconds, while no {@link Activity} is open, and while a progress bar is drawn. Thread-safe.
+ * Says what a long command is doing. A terminal gets one line that updates itself. A log gets a line for each step, and
+ * more at regular intervals. Thread-safe.
  */
-public final class Progress {
+public final class Progress implements Steps {
     /** How each line begins. The build plugins recognise the lines by it. */
-    public static final String PREFIX = "postage: still running after ";
+    private static final String PREFIX = "postage: [";
 
     private static final String VARIABLE = "POSTAGE_PROGRESS";
-    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final int LOG_COLUMNS = 120;
+    private static final Duration TICK = Duration.ofSeconds(1);
 
-    /** Build servers end a job that prints nothing for ten minutes. */
-    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(5);
+    /** A quick command that has no steps leaves nothing in a log. */
+    private static final Duration FIRST_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private final List<Activity> open = new ArrayList<>();
+    private final Set<String> loggedSteps = new HashSet<>();
+    private final RunCounter runs = new RunCounter();
+    private Optional<Display> display = Optional.empty();
+    private String step = "";
+    private String detail = "";
+    private Duration due = FIRST_INTERVAL;
 
-    /** Removes the updating line, if one is on the terminal. */
-    private Runnable eraser = () -> {};
+    /** The width of the updating line that is on the terminal, or 0. */
+    private int drawn;
 
-    /** Something that may take long. Activities nest, and a line names all that are open. */
+    /** Whether other output has left a line unfinished, which the updating line would overwrite. */
+    private boolean inLine;
+
+    /**
+     * Where progress is shown.
+     *
+     * @param live whether it is a terminal
+     * @param elapsed the time since the command began
+     */
+    record Display(PrintStream stream, boolean live, int columns, Supplier<Duration> elapsed) {}
+
+    /** A part of a step that may take long. Activities nest, and a line names all that are open. */
     public final class Activity implements AutoCloseable {
-        private final boolean hasBar;
         private volatile String description;
 
-        private Activity(String description, boolean hasBar) {
+        private Activity(String description) {
             this.description = description;
-            this.hasBar = hasBar;
         }
 
         /** Replaces the description. */
@@ -58,74 +82,99 @@ public final class Progress {
         }
     }
 
+    /** A log only gets a line the first time, because a comparison may go back and forth between its sides. */
+    @Override
+    public synchronized void step(String description) {
+        step = description;
+        detail = "";
+        if (loggedSteps.add(description)) {
+            display.filter(shown -> !shown.live()).ifPresent(this::log);
+        }
+    }
+
+    @Override
+    public synchronized void detail(String text) {
+        detail = text;
+    }
+
     /**
      * Begins an activity, which must be closed before a result is printed.
      *
-     * @param description such as "building the project"
+     * @param description such as "reading the counts files"
      */
-    public Activity begin(String description) {
-        return begin(description, false);
-    }
-
-    /** Begins an activity that may draw a progress bar, which a line would tear. */
-    public synchronized Activity begin(String description, boolean hasBar) {
-        Activity activity = new Activity(description, hasBar);
+    public synchronized Activity begin(String description) {
+        Activity activity = new Activity(description);
         open.add(activity);
         return activity;
     }
 
-    /** Closes all activities, because the result is about to be printed. */
+    /** The runs of the whole command. */
+    public RunCounter runs() {
+        return runs;
+    }
+
+    /** Ends the step and all activities, because the result is about to be printed. */
     public synchronized void endAll() {
+        step = "";
+        detail = "";
         open.clear();
         erase();
     }
 
     /** Reports to the standard error of this process on a daemon thread, unless {@code POSTAGE_PROGRESS} is {@code off}. */
     public void start(Console console) {
-        if (!"off".equals(console.environment().get(VARIABLE))) {
-            Thread printer = new Thread(() -> printRegularly(console), "progress");
-            printer.setDaemon(true);
-            printer.start();
+        if ("off".equals(console.environment().get(VARIABLE))) {
+            return;
         }
-    }
-
-    private void printRegularly(Console console) {
         // the console's own streams take their lock and then this one, so using them here could deadlock
         PrintStream stream = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+        boolean live = console.showsProgress();
+        // some terminals wrap as soon as the last column is filled
+        int columns = live ? Math.min(console.width() - 1, LOG_COLUMNS) : LOG_COLUMNS;
         long startNs = System.nanoTime();
+        showOn(new Display(stream, live, columns, () -> Duration.ofNanos(System.nanoTime() - startNs)));
+        Thread printer = new Thread(this::tickForever, "progress");
+        printer.setDaemon(true);
+        printer.start();
+    }
+
+    synchronized void showOn(Display target) {
+        display = Optional.of(target);
+    }
+
+    private void tickForever() {
         try {
-            Thread.sleep(SILENCE.toMillis());
-            int width = console.width();
             while (true) {
-                Duration elapsed = Duration.ofNanos(System.nanoTime() - startNs);
-                if (console.showsProgress()) {
-                    draw(stream, elapsed, width);
-                } else {
-                    print(stream, elapsed);
-                }
-                Thread.sleep(console.showsProgress() ? 1_000 : interval(elapsed).toMillis());
+                Thread.sleep(TICK.toMillis());
+                tick();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Lines become ever rarer, so that they do not fill the log of a long command. */
-    static Duration interval(Duration elapsed) {
-        return Collections.min(List.of(elapsed.multipliedBy(3), LONGEST_INTERVAL));
+    /** Holds the lock while it prints, so that no line follows {@link #endAll}. */
+    synchronized void tick() {
+        Display shown = display.orElseThrow();
+        if (shown.live()) {
+            draw(shown);
+        } else if (shown.elapsed().get().compareTo(due) >= 0) {
+            log(shown);
+        }
     }
 
-    /** Holds the lock while it prints, so that no line follows the end of the last activity. */
-    synchronized void print(PrintStream stream, Duration elapsed) {
-        line(elapsed).ifPresent(stream::println);
+    private void log(Display log) {
+        line(log).ifPresent(line -> {
+            log.stream().println(GitHubAnnotations.withoutCommands(line));
+            due = log.elapsed().get().plus(INTERVAL);
+        });
     }
 
-    /** Replaces the updating line on a terminal of so many columns. */
-    synchronized void draw(PrintStream stream, Duration elapsed, int columns) {
+    private void draw(Display terminal) {
         erase();
-        line(elapsed).map(line -> PlainText.shortened(line, columns - 1)).ifPresent(line -> {
-            stream.print(line);
-            eraser = () -> stream.print("\r" + " ".repeat(PlainText.width(line)) + "\r");
+        line(terminal).filter(any -> !inLine).ifPresent(line -> {
+            terminal.stream().print(line);
+            drawn = PlainText.width(line);
         });
     }
 
@@ -134,25 +183,30 @@ public final class Progress {
         return new FilterOutputStream(stream) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                erase();
-                out.write(bytes, offset, length);
+                synchronized (Progress.this) {
+                    erase();
+                    out.write(bytes, offset, length);
+                    inLine = length == 0 ? inLine : bytes[offset + length - 1] != '\n';
+                }
             }
         };
     }
 
     private synchronized void erase() {
-        eraser.run();
-        eraser = () -> {};
+        if (drawn > 0) {
+            display.orElseThrow().stream().print("\r" + " ".repeat(drawn) + "\r");
+            drawn = 0;
+        }
     }
 
-    private Optional<String> line(Duration elapsed) {
-        if (open.isEmpty() || open.stream().anyMatch(activity -> activity.hasBar)) {
-            return Optional.empty();
-        }
-        String minutes = elapsed.toMinutes() == 0 ? "" : elapsed.toMinutes() + " min ";
-        return Optional.of(PREFIX + minutes + elapsed.toSecondsPart() + " s: "
-                + open.stream()
-                        .map(activity -> PlainText.printable(activity.description))
-                        .collect(Collectors.joining(", ")));
+    /** The end is cut off if there is no room, because the step and the count come first. */
+    private Optional<String> line(Display shown) {
+        String text = Stream.concat(Stream.of(step, detail), open.stream().map(activity -> activity.description))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+        Duration elapsed = shown.elapsed().get();
+        String time = String.format(Locale.ROOT, "%d:%02d", elapsed.toMinutes(), elapsed.toSecondsPart());
+        return Optional.of(PlainText.truncated(PREFIX + time + "] " + PlainText.printable(text), shown.columns()))
+                .filter(any -> !text.isEmpty());
     }
 }

@@ -63,6 +63,11 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) im
     }
 
     @Override
+    public void step(String description) {
+        console.progress().step(description);
+    }
+
+    @Override
     public Engine engine(PrintStream output) throws LaunchException {
         return hold(new Setting(
                 jvm(Optional.empty()), settings.timeLimit().orElse(PROGRAM_TIME_LIMIT), Optional.empty(), output));
@@ -112,8 +117,7 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) im
 
     @Override
     public ConsoleProgress progress() {
-        // the programs' output would tear a bar
-        return new ConsoleProgress(console, !settings.showsOutput());
+        return new ConsoleProgress(console);
     }
 
     private Engine hold(Setting setting) throws LaunchException {

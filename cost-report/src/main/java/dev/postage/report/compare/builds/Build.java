@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import java.util.function.LongConsumer;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.XmlFile;
@@ -76,13 +77,14 @@ public final class Build {
     /**
      * Builds what is not built yet, and runs tests. A module that fails does not stop the others.
      *
+     * @param testsDone gets the number of finished tests now and then, on another thread
      * @throws LaunchException if there is no build file, or the tool cannot be started
      */
-    public BuildResult run(TestSelection tests) throws LaunchException, IOException, InterruptedException {
+    public BuildResult run(TestSelection tests, LongConsumer testsDone) throws LaunchException, IOException, InterruptedException {
         if (first) {
             repository.included().addTo(secrets);
         }
-        BuildResult lean = runOnce(tests);
+        BuildResult lean = runOnce(tests, testsDone);
         boolean mayNeedMore = first
                 && broken(lean) > 0
                 && (!lean.unreached().isEmpty() || (isMaven() && lean.modules().size() > 1));
@@ -92,7 +94,7 @@ public final class Build {
         }
         // a module may need a sibling's jar rather than its classes, or a sibling that it does not declare
         whole = true;
-        BuildResult second = runOnce(tests);
+        BuildResult second = runOnce(tests, testsDone);
         whole = broken(second) < broken(lean);
         return whole ? second : lean;
     }
@@ -103,7 +105,7 @@ public final class Build {
                 .count();
     }
 
-    private BuildResult runOnce(TestSelection tests) throws LaunchException, IOException, InterruptedException {
+    private BuildResult runOnce(TestSelection tests, LongConsumer testsDone) throws LaunchException, IOException, InterruptedException {
         request(tests);
         BuildTool tool = isMaven() ? MavenTool.in(folder(), checkout, cleanup) : new GradleTool(folder(), cleanup);
         List<String> words = new ArrayList<>(List.of("-Dpostage.cost=" + tests.costMode()));
@@ -114,7 +116,11 @@ public final class Build {
             words.add("-DskipTests");
         }
         words.addAll(arguments);
-        ExternalTool.Result output = tool.run(words, exchange);
+        ExternalTool.Result output;
+        try (BuildWatcher watcher = new BuildWatcher(exchange, testsDone)) {
+            watcher.start();
+            output = tool.run(words, exchange);
+        }
         BuildExchange.Facts facts = exchange.facts();
         jdks.learn(facts);
         return new BuildReader(tool, checkout, folder(), facts, output, secrets).read();

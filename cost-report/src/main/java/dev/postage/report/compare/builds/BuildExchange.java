@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import java.util.Optional;
 import dev.postage.report.compare.tools.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  *   <li>{@code jdk}, {@code uncompiled} and the keys of {@code BuildLayout}: further folders of that module
  *   <li>{@code unreached}, {@code counts}, {@code broken}, {@code crashed}: the {@link BuildResult}
  *   <li>{@code reports}, a folder of Surefire's reports, or {@code outcome}, with a test's class, name, status and message
+ *   <li>{@code testing}: a test task of Gradle has begun
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
  *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}
  * </ul>
@@ -42,6 +44,14 @@ record BuildExchange(Path folder) {
     static final String VARIABLE = "POSTAGE_BUILD_EXCHANGE";
 
     record Fact(Path module, String key, List<String> values) {
+        /** Empty if the row is incomplete. */
+        static Optional<Fact> parse(String row) {
+            List<String> columns = List.of(row.split("\t", -1));
+            return columns.size() > 2
+                    ? Optional.of(new Fact(Path.of(columns.get(0)), columns.get(1), columns.subList(2, columns.size())))
+                    : Optional.empty();
+        }
+
         String value() {
             return values.get(0);
         }
@@ -78,7 +88,7 @@ record BuildExchange(Path folder) {
     void reset() throws IOException {
         FileTree.delete(folder.resolve("request"));
         Files.createDirectories(folder.resolve("request"));
-        Files.writeString(folder.resolve("facts"), "");
+        Files.writeString(factsFile(), "");
     }
 
     void set(String name, Collection<?> values) throws IOException {
@@ -103,11 +113,13 @@ record BuildExchange(Path folder) {
     }
 
     Facts facts() throws IOException {
-        return new Facts(Files.readAllLines(folder.resolve("facts")).stream()
+        return new Facts(Files.readAllLines(factsFile()).stream()
                 .distinct()
-                .map(line -> List.of(line.split("\t", -1)))
-                .filter(row -> row.size() > 2)
-                .map(row -> new Fact(Path.of(row.get(0)), row.get(1), row.subList(2, row.size())))
+                .flatMap(row -> Fact.parse(row).stream())
                 .toList());
+    }
+
+    Path factsFile() {
+        return folder.resolve("facts");
     }
 }

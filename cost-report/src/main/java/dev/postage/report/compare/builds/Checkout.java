@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
@@ -29,7 +30,7 @@ public final class Checkout {
     private final WorkingCopy repository;
     private final Path root;
     private final Build build;
-    private final Consumer<String> steps;
+    private final Steps steps;
     private final Map<Commit, BuildResult> builds = new HashMap<>();
     private final List<Commit> commits = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -37,10 +38,9 @@ public final class Checkout {
 
     /**
      * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
-     * @param steps is told what is being done, such as "building main"
      */
     public Checkout(
-            WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Consumer<String> steps) {
+            WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Steps steps) {
         this.repository = repository;
         // Gradle names a project after its folder
         this.root = folder.resolve("checkout")
@@ -88,16 +88,23 @@ public final class Checkout {
     /**
      * Builds a commit as far as necessary, and runs tests.
      *
-     * @param step what to tell the user, up to the name of the commit
+     * @param step what the user is told while tests run, up to the name of the commit
      * @throws LaunchException if it cannot be checked out, or its build cannot be started
      */
     public BuildResult run(String step, Commit commit, TestSelection tests)
             throws LaunchException, IOException, InterruptedException {
         switchTo(commit);
-        steps.accept(step + " " + commit.name());
-        BuildResult result = build.run(tests);
+        boolean first = !builds.containsKey(commit);
+        String testing = step + " " + commit.name();
+        steps.step(first ? "building " + commit.name() : testing);
+        BuildResult result = build.run(tests, done -> {
+            steps.step(testing);
+            steps.detail(PlainText.counted(done, "test") + " done");
+        });
         builds.putIfAbsent(commit, result);
-        steps.accept("measuring " + commit.name());
+        if (tests.agent().isPresent()) {
+            steps.step("reading the counts of " + commit.name());
+        }
         return result;
     }
 
@@ -110,7 +117,7 @@ public final class Checkout {
     public List<BuiltModule> build(Commit commit) throws LaunchException, IOException, InterruptedException {
         switchTo(commit);
         if (!builds.containsKey(commit)) {
-            BuildResult result = run("building", commit, TestSelection.NONE);
+            BuildResult result = run("", commit, TestSelection.NONE);
             if (result.breakdown().isPresent()) {
                 throw failure(
                         commit.name() + " does not build: " + result.breakdown().get(), result);
@@ -131,6 +138,47 @@ public final class Checkout {
         return builds.get(commit).mainCode();
     }
 
+    /** Fills the checkout of a commit with compiled code. */
+    public interface Restorer {
+        /**
+         * Returns false, leaving no file behind, if it cannot.
+         *
+         * @param other the folder that holds the other commit meanwhile
+         */
+        boolean restore(Path root, Path other) throws IOException;
+    }
+
+    /** Tries to spare a commit its build. If that works, the commit has the same modules as the other, built one. */
+    public boolean restore(Commit commit, Commit other, Restorer restorer)
+            throws LaunchException, IOException, InterruptedException {
+        switchTo(commit);
+        boolean restored = restorer.restore(root, aside(other));
+        if (restored) {
+            builds.put(commit, builds.get(other));
+        }
+        return restored;
+    }
+
+    /** Whether a commit has been built or restored. */
+    public boolean isBuilt(Commit commit) {
+        return builds.containsKey(commit);
+    }
+
+    /** Whether every module of a built commit got to the end of its build. */
+    public boolean isIntact(Commit commit) {
+        return builds.get(commit).failures().isEmpty();
+    }
+
+    /** The folder of the current commit. */
+    public Path root() {
+        return root;
+    }
+
+    /** The listener of the progress. */
+    public Steps steps() {
+        return steps;
+    }
+
     private void switchTo(Commit commit) throws LaunchException, IOException, InterruptedException {
         if (current.equals(Optional.of(commit))) {
             return;
@@ -142,7 +190,7 @@ public final class Checkout {
         if (commits.contains(commit)) {
             Files.move(aside(commit), root);
         } else {
-            steps.accept("checking out " + commit.name());
+            steps.step("checking out " + commit.name());
             commits.add(commit);
             Files.createDirectories(root.getParent());
             repository.checkOut(commit.hash(), root);

@@ -9,6 +9,7 @@ import java.util.List;
  * @param limits the limits as the user wrote them
  * @param strict whether small growth fails ordinary tests too
  * @param requireChecked whether every changed method must run in a checked test
+ * @param allBenchmarks whether benchmarks are measured without a budget
  * @param buildArguments for Maven or Gradle; they may contain secrets
  * @param included paths or globs of ignored files that both checkouts need
  * @param noAdvice the lines and methods whose waste is left out
@@ -18,6 +19,7 @@ public record CommitOptions(
         boolean strict,
         boolean requireChecked,
         Subject subject,
+        boolean allBenchmarks,
         List<String> buildArguments,
         List<String> included,
         List<Glob> noAdvice) {

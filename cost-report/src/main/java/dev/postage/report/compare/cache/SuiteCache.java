@@ -129,6 +129,25 @@ public final class SuiteCache {
         }
     }
 
+    /**
+     * A key for other results of a commit's build, which are valid while its counts are.
+     *
+     * @param libraries further jars that the results depend on
+     */
+    public String key(Commit commit, String build, Map<String, List<Jar>> modules, CountedSuites run, List<Path> libraries)
+            throws LaunchException, IOException, InterruptedException {
+        StringBuilder key = new StringBuilder(key(commit, build, modules, run));
+        for (Path library : libraries) {
+            key.append('\n').append(checksum(library));
+        }
+        return key.toString();
+    }
+
+    /** The cache that it uses. */
+    public ResultCache results() {
+        return results;
+    }
+
     /** The folder for the project's instrumented classes; {@code scratch} if there is no cache, or it is not writable. */
     public Path classFolder(Path scratch) {
         return results.classFolder(repository.root()).orElse(scratch);

@@ -33,19 +33,39 @@ import java.util.stream.Collectors;
  * The benchmarks of one module at one commit: those in its {@code postage.yaml}, or else all that it has compiled.
  *
  * @param selection empty if it has none
+ * @param listed whether {@code postage.yaml} has chosen them
  * @param inputs for each case, a digest of the code that it can reach
  * @param notes where the selection falls short of what the module has
  */
 public record ModuleBenchmarks(
-        Optional<ScenarioSelection> selection, Map<String, String> inputs, BenchmarkCode code, List<String> notes) {
-    /** Nobody has asked for these cases, so they must not take much longer than a test suite. */
-    private static final int MAX_FOUND = 100;
-
+        Optional<ScenarioSelection> selection, boolean listed, Map<String, String> inputs, BenchmarkCode code, List<String> notes) {
     static final ModuleBenchmarks NONE =
-            new ModuleBenchmarks(Optional.empty(), Map.of(), BenchmarkCode.NONE, List.of());
+            new ModuleBenchmarks(Optional.empty(), false, Map.of(), BenchmarkCode.NONE, List.of());
 
-    /** Whether the module has compiled benchmarks, or has their sources and JMH, so that it should have. */
-    public static boolean mayExistIn(BuiltModule module) throws IOException {
+    /** The modules that have compiled benchmarks, or have their sources and JMH, so that they should have. */
+    public static List<BuiltModule> mayExistIn(List<BuiltModule> modules) throws IOException {
+        List<BuiltModule> found = new ArrayList<>();
+        for (BuiltModule module : modules) {
+            if (mayExistIn(module)) {
+                found.add(module);
+            }
+        }
+        return found;
+    }
+
+    /** Whether a {@code postage.yaml} lists benchmarks, which may be on any class path. */
+    public static boolean areListedIn(List<BuiltModule> modules) throws ConfigurationException {
+        for (BuiltModule module : modules) {
+            if (ProjectScenarios.existIn(module)
+                    && ProjectScenarios.configuration(module).scenarios().stream()
+                            .anyMatch(scenario -> BenchmarkCase.isOne(scenario.plan()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean mayExistIn(BuiltModule module) throws IOException {
         return hasList(module) || (module.declared().contains("jmh-core") && hasSources(module));
     }
 
@@ -84,6 +104,7 @@ public record ModuleBenchmarks(
                                 cases.stream()
                                         .filter(ConfiguredScenario::byDefault)
                                         .toList()),
+                        true,
                         List.of());
             }
         }
@@ -91,8 +112,7 @@ public record ModuleBenchmarks(
             return mayExistIn(module) ? found(module) : NONE;
         } catch (IllegalArgumentException e) {
             return new ModuleBenchmarks(
-                    Optional.empty(),
-                    Map.of(),
+                    Optional.empty(), false, Map.of(),
                     BenchmarkCode.NONE,
                     List.of(module.label("benchmarks") + " were not checked: " + e.getMessage() + "."));
         }
@@ -108,25 +128,23 @@ public record ModuleBenchmarks(
         BenchmarkSuite suite = BenchmarkSuite.of(
                         new ScenarioPlan("JMH", jmh, List.of(), List.of(), ThreadFilter.standard()).timed(Clock.WORK))
                 .inClasses(own);
-        List<ScenarioPlan> cases = suite.size() <= MAX_FOUND
-                ? suite.cases()
-                : suite.lastCases().stream().limit(MAX_FOUND).toList();
+        List<ScenarioPlan> cases = suite.size() <= BenchmarkSuite.MAX_CASES ? suite.cases() : suite.lastCases();
         List<String> notes = new ArrayList<>(suite.notes());
         if (cases.size() < suite.size()) {
             notes.add(
                     module.label("benchmarks") + " have " + suite.size() + " cases. Only " + cases.size()
                             + " were considered, each with the last values of its parameters. To choose others, list them in postage.yaml.");
         }
-        return cases.isEmpty() ? NONE : of(Benchmarks.selection(cases, Expectation.OPEN), notes);
+        return cases.isEmpty() ? NONE : of(Benchmarks.selection(cases, Expectation.OPEN), false, notes);
     }
 
-    private static ModuleBenchmarks of(ScenarioSelection selection, List<String> notes) throws IOException {
+    private static ModuleBenchmarks of(ScenarioSelection selection, boolean listed, List<String> notes) throws IOException {
         BenchmarkInputs reader = new BenchmarkInputs();
         Map<String, String> inputs = new HashMap<>();
         for (ConfiguredScenario benchmark : selection.scenarios()) {
             inputs.put(benchmark.name(), reader.of(new BenchmarkCase(benchmark.plan())));
         }
-        return new ModuleBenchmarks(Optional.of(selection), inputs, BenchmarkCode.of(selection.scenarios()), notes);
+        return new ModuleBenchmarks(Optional.of(selection), listed, inputs, BenchmarkCode.of(selection.scenarios()), notes);
     }
 
     List<ConfiguredScenario> cases() {

@@ -6,27 +6,37 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.compare.sides.BenchmarkComparison;
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.Side;
 import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.measure.RunBudget;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Compares a project's JMH benchmarks with their cost at an earlier commit.
  *
  * @param limits the limits of the command line
- * @param notes receives sentences about benchmarks that were not checked, or not run as they ask to be
+ * @param findings receives a report for each module, and notes on benchmarks that were not checked
  */
 public record ProjectBenchmarks(
         Checkout checkout,
@@ -34,68 +44,124 @@ public record ProjectBenchmarks(
         Commit now,
         List<ScopedLimit> limits,
         MethodComparison methods,
-        List<String> notes) {
+        Findings findings) {
+
+    /** Pays for four small cases, which cost about as much as starting a build does. */
+    private static final long SMALLEST_BUDGET = 13 * RunBudget.JVM_START;
 
     /**
-     * Measures the cases that the change can reach, and ends with the later commit: one report for each module that has any.
+     * The cases of a module that the change can reach, in the order in which to measure them.
      *
-     * @param hasOtherResults if not, a change that reaches no case gets a report on all of them
+     * @param distance the number of calls from its nearest case to changed code
      */
-    public Map<String, ReportDocument> compare(SideMeter meter, boolean hasOtherResults)
+    private record Candidates(
+            BuiltModule module,
+            ModuleBenchmarks before,
+            ModuleBenchmarks after,
+            List<ConfiguredScenario> cases,
+            int distance) {}
+
+    /**
+     * Measures the cases that the change can reach, and ends with the later commit. If it reaches none and there is
+     * nothing else to report, all cases are candidates.
+     *
+     * @param testEffort the effort of the tests, which the benchmarks may match; empty for no budget
+     */
+    public void compare(SideMeter meter, OptionalLong testEffort)
+            throws LaunchException, ConfigurationException, IOException, InterruptedException {
+        meter.engines().step("choosing the benchmarks");
+        List<Candidates> modules = candidates();
+        long left = Math.max(testEffort.orElse(0), SMALLEST_BUDGET);
+        for (int i = 0; i < modules.size(); i++) {
+            Candidates each = modules.get(i);
+            long share = left > 0 ? Math.max(1, left / (modules.size() - i)) : 0;
+            left -= measure(meter, each, share, required(each, testEffort.isEmpty()));
+        }
+    }
+
+    private List<Candidates> candidates()
             throws LaunchException, ConfigurationException, IOException, InterruptedException {
         Map<String, ModuleBenchmarks> before = find(base);
         Map<String, ModuleBenchmarks> after = find(now);
         boolean all = !limits.isEmpty()
-                || (!hasOtherResults
+                || (!findings.hasReports()
                         && after.keySet().stream()
                                 .allMatch(module -> after.get(module)
-                                        .reachedSince(earlier(before, module))
+                                        .reachedSince(before.getOrDefault(module, ModuleBenchmarks.NONE))
                                         .isEmpty()));
-        Map<String, ReportDocument> reports = new LinkedHashMap<>();
+        List<Candidates> modules = new ArrayList<>();
         for (BuiltModule module : checkout.build(now)) {
-            String label = module.label("benchmarks");
-            List<ScenarioResult> results = results(meter, module, earlier(before, label), after.get(label), all);
-            if (!results.isEmpty()) {
-                reports.put(label, ReportDocument.of(new Report(results, false)));
+            ModuleBenchmarks old = before.getOrDefault(module.name(), ModuleBenchmarks.NONE);
+            ModuleBenchmarks present = after.get(module.name());
+            List<ConfiguredScenario> cases = all ? present.cases() : present.reachedSince(old);
+            addNotes(module, present, cases.size());
+            if (!cases.isEmpty()) {
+                modules.add(ordered(module, old, present, cases));
             }
         }
-        return reports;
+        modules.sort(Comparator.comparingInt(Candidates::distance));
+        return modules;
     }
 
     private Map<String, ModuleBenchmarks> find(Commit commit)
             throws LaunchException, ConfigurationException, IOException, InterruptedException {
         Map<String, ModuleBenchmarks> found = new LinkedHashMap<>();
         for (BuiltModule module : checkout.build(commit)) {
-            found.put(module.label("benchmarks"), ModuleBenchmarks.of(module));
+            found.put(module.name(), ModuleBenchmarks.of(module));
         }
         return found;
     }
 
-    private static ModuleBenchmarks earlier(Map<String, ModuleBenchmarks> before, String module) {
-        return before.getOrDefault(module, ModuleBenchmarks.NONE);
+    private void addNotes(BuiltModule module, ModuleBenchmarks benchmarks, int reached) {
+        int all = benchmarks.cases().size();
+        if (reached > 0 || all == 0) {
+            findings.notes().addAll(benchmarks.notes());
+        }
+        if (reached < all) {
+            findings.notes()
+                    .add(module.label("benchmarks") + ": skipped " + (all - reached) + " of " + all
+                            + ", which the change cannot reach.");
+        }
     }
 
-    private List<ScenarioResult> results(
-            SideMeter meter, BuiltModule module, ModuleBenchmarks before, ModuleBenchmarks after, boolean all)
+    private Candidates ordered(
+            BuiltModule module, ModuleBenchmarks before, ModuleBenchmarks after, List<ConfiguredScenario> cases) {
+        List<Path> own =
+                module.benchmarkClassPath().stream().filter(entry -> entry.startsWith(checkout.root())).toList();
+        CallDistances distances = new CallDistances(
+                new ClassFiles(own).all(),
+                methods.edits().changes().stream().map(CodeChange::key).toList());
+        List<ConfiguredScenario> ordered = BenchmarkOrder.of(cases, distances::from);
+        int nearest = distances.from(ordered.get(0).plan().inside().get(0)).orElse(Integer.MAX_VALUE);
+        return new Candidates(module, before, after, ordered, nearest);
+    }
+
+    /** The user has asked for the cases that {@code postage.yaml} lists, and for those that a limit applies to. */
+    private Set<String> required(Candidates module, boolean all) {
+        return module.cases().stream()
+                .map(ConfiguredScenario::name)
+                .filter(name -> all
+                        || module.after().listed()
+                        || limits.stream().anyMatch(limit -> !limit.fitsNone(List.of(name))))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the effort that it has spent. */
+    private long measure(SideMeter meter, Candidates module, long allowance, Set<String> required)
             throws LaunchException, IOException, InterruptedException {
-        List<ConfiguredScenario> cases = all ? after.cases() : after.reachedSince(before);
-        if (!cases.isEmpty() || after.cases().isEmpty()) {
-            notes.addAll(after.notes());
+        String label = findings.unusedLabel(module.module().label("benchmarks"), "JMH");
+        BenchmarkBudget budget = new BenchmarkBudget(allowance, required, verdicts -> findings.add(label, verdicts));
+        Configuration configuration = module.after().selection().orElseThrow().configuration();
+        Side old = new Side(base.name(), configuration, module.before().cases(), () -> checkout.build(base));
+        Side present = new Side(now.name(), configuration, module.cases(), () -> checkout.build(now));
+        SideMeter onJdk = meter.onNewest(checkout.jdks(module.module().name()), findings.notes()::add);
+        Set<String> edited = module.after().code().editedSince(module.before().code());
+        List<ScenarioResult> results = new BenchmarkComparison(onJdk, old, present, findings.notes())
+                .results(limits, List.of(), Optional.of(new ScenarioMethods(methods, edited)), budget);
+        if (!results.isEmpty()) {
+            findings.put(label, ReportDocument.of(new Report(results, false)));
         }
-        if (cases.size() < after.cases().size()) {
-            notes.add(module.label("benchmarks") + ": skipped " + (after.cases().size() - cases.size()) + " of "
-                    + after.cases().size() + ", which the change cannot reach.");
-        }
-        if (cases.isEmpty()) {
-            return List.of();
-        }
-        Configuration configuration = after.selection().orElseThrow().configuration();
-        Side old = new Side(base.name(), configuration, before.cases(), () -> checkout.build(base));
-        Side present = new Side(now.name(), configuration, cases, () -> checkout.build(now));
-        return new BenchmarkComparison(meter.onNewest(checkout.jdks(module.name()), notes::add), old, present, notes)
-                .results(
-                        limits,
-                        List.of(),
-                        Optional.of(new ScenarioMethods(methods, after.code().editedSince(before.code()))));
+        findings.addOverBudget(budget.refused());
+        return budget.spent();
     }
 }

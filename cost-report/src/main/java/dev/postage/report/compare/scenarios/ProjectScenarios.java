@@ -1,5 +1,7 @@
 package dev.postage.report.compare.scenarios;
 
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.sides.Rounds;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
@@ -43,7 +45,7 @@ import java.util.stream.Collectors;
  * Compares the scenarios of a project's {@code postage.yaml} files with their cost at an earlier commit.
  *
  * @param limits the limits of the command line
- * @param notes receives sentences about scenarios that have nothing to be compared with
+ * @param findings receives a report for each module, and notes on scenarios that have nothing to be compared with
  */
 public record ProjectScenarios(
         Checkout checkout,
@@ -51,39 +53,39 @@ public record ProjectScenarios(
         Commit now,
         List<ScopedLimit> limits,
         MethodComparison methods,
-        List<String> notes) {
+        Findings findings) {
     private static final String NOT_IN_TURNS =
             "The commits were timed one after the other, so a change in the machine's load would skew the time ratios.";
 
-    /** Returns one report for each module that has scenarios, and ends with the later commit. */
-    public Map<String, ReportDocument> compare(SideMeter meter)
+    /** Measures each module that has scenarios, and ends with the later commit. */
+    public void compare(SideMeter meter)
             throws LaunchException, ConfigurationException, IOException, InterruptedException {
         Map<String, Side> earlier = find(base);
         Map<String, Side> later = find(now);
-        Map<String, ReportDocument> all = new LinkedHashMap<>();
         for (BuiltModule module : checkout.build(now)) {
             Side after = later.get(module.name());
             if (after != null && !after.cases().isEmpty()) {
                 Side before = earlier.getOrDefault(module.name(), after.where(scenario -> false));
-                SideMeter onJdk = meter.onNewest(checkout.jdks(module.name()), notes::add);
-                all.put(module.label("scenarios"), compare(onJdk, before, after));
+                SideMeter onJdk = meter.onNewest(checkout.jdks(module.name()), findings.notes()::add);
+                String label = findings.unusedLabel(module.label("scenarios"), "postage.yaml");
+                Rounds rounds = Rounds.single(verdicts -> findings.add(label, verdicts));
+                findings.put(label, compare(onJdk, before, after, rounds));
             }
         }
-        return all;
     }
 
-    private ReportDocument compare(SideMeter meter, Side before, Side after)
+    private ReportDocument compare(SideMeter meter, Side before, Side after, Rounds rounds)
             throws LaunchException, IOException, InterruptedException {
         TwoSides sides = new TwoSides(meter, ProjectScenarios::series, before, after, limits);
-        TwoSides.Reports reports = sides.tabulate(sides.compare(List.of()), new ScenarioMethods(methods, Set.of()));
+        TwoSides.Reports reports = sides.tabulate(sides.compare(List.of(), rounds), new ScenarioMethods(methods, Set.of()));
         for (ScenarioResult result : reports.before().results()) {
             if (result instanceof Failed failed) {
-                notes.add(failed.scenario() + " fails with " + base.name() + ": " + failed.reason());
+                findings.notes().add(failed.scenario() + " fails with " + base.name() + ": " + failed.reason());
             }
         }
         for (Judged judged : reports.after().judged()) {
             if (judged.baseline().isEmpty()) {
-                notes.add(judged.scenario() + " was not measured with " + base.name()
+                findings.notes().add(judged.scenario() + " was not measured with " + base.name()
                         + ": there is nothing to compare it with.");
             }
         }

@@ -34,7 +34,7 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
      * @param table receives the costs of changed methods, if the sides are commits
      */
     public List<ScenarioResult> results(
-            List<ScopedLimit> limits, List<String> packages, Optional<ScenarioMethods> table)
+            List<ScopedLimit> limits, List<String> packages, Optional<ScenarioMethods> table, Rounds rounds)
             throws LaunchException, IOException, InterruptedException {
         Side countable = after.where(this::isCountable);
         List<String> names = countable.selection().names();
@@ -42,7 +42,7 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
         ScenarioPlan any = after.cases().get(0).plan();
         RunSeries series = SideMeter.quickestSeries(any, meter.messages().deliveries());
         TwoSides sides = new TwoSides(meter, side -> series, shared, countable, limits);
-        TwoSides.Reports reports = sides.compare(packages);
+        TwoSides.Reports reports = sides.compare(packages, rounds);
         if (table.isPresent()) {
             reports = sides.tabulate(reports, table.get());
         }

@@ -52,6 +52,9 @@ public interface Engines {
     /** Opens a display, which the caller closes. */
     Display progress();
 
+    /** Shows which side the following runs belong to, and what they are for. */
+    void step(String description);
+
     /** Shows a warning at once. */
     void note(String sentence);
 

@@ -1,5 +1,8 @@
 package dev.postage.report.compare.sides;
 
+import java.util.HashSet;
+import java.util.Set;
+import dev.postage.report.measure.StoppedException;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.compare.sides.SideMeter.Task;
@@ -73,23 +76,57 @@ public final class TwoSides {
     }
 
     /**
-     * Measures and compares all cases. A program that fails is a result.
+     * Measures and compares the cases that the rounds admit. A program that fails is a result.
      *
      * @param packages the packages whose lines are charged; empty for the program's own
      * @throws LaunchException if a side cannot be activated, or fails while blocked time is being confirmed
      */
-    public Reports compare(List<String> packages) throws LaunchException, IOException, InterruptedException {
-        Report old = measure(before, series.apply(before), plan -> plan);
+    public Reports compare(List<String> packages, Rounds rounds) throws LaunchException, IOException, InterruptedException {
+        List<ScenarioResult> old = new ArrayList<>();
+        List<ScenarioResult> now = new ArrayList<>();
+        List<String> waiting = new ArrayList<>(after.selection().names());
+        // cases that only the earlier side has are measured with the first round
+        Set<String> others = new HashSet<>(before.selection().names());
+        waiting.forEach(others::remove);
+        while (!waiting.isEmpty()) {
+            Set<String> round = Set.copyOf(rounds.next(List.copyOf(waiting)));
+            if (round.isEmpty()) {
+                break;
+            }
+            Reports counted = count(name -> round.contains(name) || others.contains(name), rounds);
+            old.addAll(counted.before().results());
+            now.addAll(counted.after().results());
+            waiting.removeAll(round);
+            others.clear();
+        }
+        after.activation().run();
+        Map<String, Judged> judged = conclude(costs(new Report(now, false)), packages);
+        now.replaceAll(result -> result instanceof Judged ? judged.get(result.scenario()) : result);
+        return new Reports(new Report(old, false), new Report(now, false));
+    }
+
+    private Reports count(Predicate<String> names, Rounds rounds)
+            throws LaunchException, IOException, InterruptedException {
+        Report old = measure(before.where(each -> names.test(each.name())), series.apply(before), plan -> plan);
         earlier.putAll(costs(old));
-        Report now = measure(after, series.apply(after), plan -> plan);
-        Map<String, Judged> judged = conclude(costs(now), packages);
-        List<ScenarioResult> results = new ArrayList<>(now.results());
-        results.replaceAll(result -> result instanceof Judged ? judged.get(result.scenario()) : result);
-        return new Reports(old, new Report(results, false));
+        try {
+            Report now = measure(after.where(each -> names.test(each.name())), series.apply(after), plan -> plan);
+            rounds.counted(old.results(), verdicts(now));
+            return new Reports(old, now);
+        } catch (StoppedException e) {
+            rounds.counted(old.results(), verdicts(e.report()));
+            throw e;
+        }
+    }
+
+    private List<ScenarioResult> verdicts(Report counted) {
+        return counted.results().stream()
+                .map(result -> result instanceof Judged done ? judge(done.cost(), after.limitsOf(done.cost())) : result)
+                .toList();
     }
 
     /**
-     * Adds the results of {@link #compare(List)} to the table of changed methods, measuring a few more by line.
+     * Adds the results of {@link #compare(List, Rounds)} to the table of changed methods, measuring a few more by line.
      *
      * @return the results without their waste, because the table has the advice on changed lines
      */
@@ -228,6 +265,7 @@ public final class TwoSides {
     private <T> T rerun(Side side, Cost cost, int runs, Task<T> task)
             throws LaunchException, IOException, InterruptedException {
         Duration limit = Collections.max(List.of(side.configuration().timeLimit(), Engines.PROGRAM_TIME_LIMIT));
+        meter.engines().step("finding the lines in " + side.name());
         return meter.run(side.producing(List.of(cost)), limit, (engine, progress) -> {
             progress.begins(runs);
             return task.run(engine, progress);
@@ -244,6 +282,7 @@ public final class TwoSides {
         boolean gated = BenchmarkCase.isOne(side.cases().get(0).plan());
         Function<ConfiguredScenario, PlannedScenario> planner = each ->
                 new PlannedScenario(each.scenario(), change.apply(plan(each)), gated ? each.limits() : List.of());
+        meter.engines().step("measuring " + (gated ? "the benchmarks of " : "") + side.name());
         Judge forMetrics = new Judge(Optional.empty(), limits);
         return meter.run(side, side.configuration().timeLimit(), (engine, progress) -> {
             Request request = side.selection().request(planner, runs, Optional.empty(), forMetrics, false);

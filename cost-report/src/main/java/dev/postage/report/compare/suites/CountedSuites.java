@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.measure.RunBudget;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -82,6 +83,21 @@ public record CountedSuites(
             }
         }
         return unmatched;
+    }
+
+    /** The effort of running the tests, as {@link RunBudget} weighs it. */
+    public long effort() {
+        long effort = 0;
+        for (SuiteCost suite : suites.values()) {
+            effort += suite.jvms() * RunBudget.JVM_START
+                    + suite.outside()
+                            .map(work -> work.startup().plus(work.remainder()).instructions())
+                            .orElse(0L)
+                    + suite.tests().stream()
+                            .mapToLong(test -> test.ownInAllRuns().instructions())
+                            .sum();
+        }
+        return effort;
     }
 
     /** The modules that have no counts, or none from one of their test JVMs. */

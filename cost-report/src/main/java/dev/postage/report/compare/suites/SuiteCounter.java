@@ -37,8 +37,9 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
      * @throws LaunchException if a module could not be counted, and no other has any tests
      */
     public CountedSuites count(List<Path> modules) throws LaunchException, IOException, InterruptedException {
+        String step = modules.isEmpty() ? "testing" : "repeating the tests of";
         BuildResult first =
-                checkout.run("building and testing", commit, TestSelection.ordinary(modules, Set.of(), agent(false)));
+                checkout.run(step, commit, TestSelection.ordinary(modules, Set.of(), agent(false)));
         TestOutcomes outcomes = TestOutcomes.of(first);
         Set<ReportedTest> failed = outcomes.failures().keySet();
         TestOutcomes plain = again("checking the failed tests of", first, failed, Optional.empty())

@@ -62,6 +62,10 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
             process.getOutputStream().close();
             String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             int exitCode = process.waitFor();
+            if (Thread.interrupted()) {
+                // the signal that stops Postage has ended the tool too, so its failure means nothing
+                throw new InterruptedException();
+            }
             // the output of a failure is quoted, that of a success is parsed
             return new Result(
                     exitCode,

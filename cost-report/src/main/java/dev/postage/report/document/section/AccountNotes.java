@@ -46,6 +46,11 @@ final class AccountNotes {
                     "Changed, but NOT CHECKED, because no checked test ran " + (methods.size() == 1 ? "it: " : "them: ")
                             + PlainText.abridged(methods, "; ", MAX_NAMED, "method") + ".");
         }
+        List<String> benchmarks = account.benchmarksOverBudget();
+        if (!benchmarks.isEmpty()) {
+            notes.add("NOT CHECKED, to save time: " + PlainText.abridged(benchmarks, "; ", 1, "benchmark")
+                    + ". To measure every benchmark, add --all-benchmarks.");
+        }
         return notes;
     }
 
@@ -74,6 +79,13 @@ final class AccountNotes {
                         "Changed methods that no checked test ran:",
                         new Content()
                                 .items(methods(report).stream().map(Text::code).toList()))
+                .labelled(
+                        "Benchmarks that were left out to save time:",
+                        new Content()
+                                .items(new Account(report)
+                                        .benchmarksOverBudget().stream()
+                                                .map(Text::code)
+                                                .toList()))
                 .labelled("", rows)
                 .toSection("Not checked", Tone.WARNING, prominence);
     }

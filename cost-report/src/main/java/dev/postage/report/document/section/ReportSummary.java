@@ -88,6 +88,7 @@ final class ReportSummary {
         return UncheckedLimits.any(report)
                 || !new Account(report).uncheckedModules().isEmpty()
                 || !new Account(report).uncheckedMethods().isEmpty()
+                || !new Account(report).benchmarksOverBudget().isEmpty()
                 || report.suites().stream()
                         .anyMatch(suite -> Account.of(suite).contains(Account.Result.NOT_CHECKED)
                                 || suite.notCompared().isPresent());
@@ -116,6 +117,9 @@ final class ReportSummary {
         }
         if (!account.uncheckedModules().isEmpty()) {
             parts.add(PlainText.counted(account.uncheckedModules().size(), "module") + " not checked");
+        }
+        if (!account.benchmarksOverBudget().isEmpty()) {
+            parts.add(PlainText.counted(account.benchmarksOverBudget().size(), "benchmark") + " not checked");
         }
         int changed = account.changedMethods().size();
         if (changed > 0) {

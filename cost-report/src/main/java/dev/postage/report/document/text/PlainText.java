@@ -47,6 +47,11 @@ public final class PlainText {
         return fitting(text, kept - width(end)) + ELLIPSIS + end;
     }
 
+    /** Replaces the end of the text with three dots if it is wider than {@code width} columns. */
+    public static String truncated(String text, int width) {
+        return width(text) <= width ? text : fitting(text, width - ELLIPSIS.length()) + ELLIPSIS;
+    }
+
     /** A number with its noun in singular or plural: {@code 1 limit}, {@code 2 limits}. */
     public static String counted(long number, String what) {
         return Numbers.whole(number) + " " + what + (number == 1 ? "" : what.endsWith("s") ? "es" : "s");

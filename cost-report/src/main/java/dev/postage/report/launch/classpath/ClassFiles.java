@@ -1,5 +1,6 @@
 package dev.postage.report.launch.classpath;
 
+import java.util.Collection;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,6 +70,11 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
             }
         }
         return Instant.MIN;
+    }
+
+    /** The class files of all classes. */
+    public Collection<byte[]> all() {
+        return findAll(Set.copyOf(names()), Runtime.version().feature()).values();
     }
 
     /** The binary names of all classes. */

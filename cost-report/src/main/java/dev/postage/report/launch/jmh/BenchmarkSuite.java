@@ -25,7 +25,7 @@ public final class BenchmarkSuite {
     public static final String JMH_MAIN = "org.openjdk.jmh.Main";
 
     /** More cases would take hours, and are most likely the product of many parameters. */
-    private static final int MAX_CASES = 1_000;
+    public static final int MAX_CASES = 1_000;
 
     /** Parameters can be whole documents. */
     private static final int MAX_VALUE_LENGTH = 40;

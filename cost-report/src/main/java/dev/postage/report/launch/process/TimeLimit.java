@@ -11,6 +11,9 @@ public final class TimeLimit {
     /** What to write instead, for error messages. */
     public static final String EXPECTED = "a time such as 500ms, 60s or 5min";
 
+    /** Precedes the limit in the reason for a run that was ended. */
+    public static final String EXCEEDED = " did not finish within ";
+
     private static final Pattern WRITTEN = Pattern.compile("([1-9][0-9]{0,5})(ms|s|min)");
 
     private TimeLimit() {}

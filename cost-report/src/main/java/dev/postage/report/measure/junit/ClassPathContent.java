@@ -1,5 +1,6 @@
 package dev.postage.report.measure.junit;
 
+import java.io.ByteArrayInputStream;
 import dev.postage.agent.counts.BuildOutput;
 import dev.postage.report.files.Sha256;
 import java.io.File;
@@ -31,19 +32,6 @@ final class ClassPathContent {
     /** Each build tool and IDE adds jars of its own to run tests. */
     private static final Pattern LAUNCHER = Pattern.compile(
             "(surefire|gradle-worker|idea_rt|junit\\d?-(rt|platform|jupiter|vintage)|apiguardian|opentest4j|postage-junit).*\\.jar");
-
-    /** These describe the build, often with its time or commit, or list all of its benchmarks. */
-    private static final Pattern BUILD_INFO = Pattern.compile(
-            "META-INF/(BenchmarkList|CompilerHints|MANIFEST\\.MF|maven/.*|build-info\\.properties|.*\\.kotlin_module)|git\\.properties");
-
-    /** A build may write a password into a resource, and a digest of it would let anyone test their guesses. */
-    private static final Pattern SECRET = Pattern.compile(
-            "(?i)((?<!by)pass(word|wd|phrase)?|pwd|secret|token|credentials?|(api|access|private|secret).?key)\"? *[=:>] *+"
-                    + "(?!\"?(true|false)\\b)(\"[^\"]*\"|.*)"
-                    + "|://[^/@\\s]*@");
-
-    /** Larger resources are taken for data, and are not searched for names. */
-    private static final int MAX_TEXT_BYTES = 1 << 20;
 
     /** By binary name; several entries of the class path may have the same class. */
     final SortedMap<String, List<ProjectClass>> classes = new TreeMap<>();
@@ -98,36 +86,29 @@ final class ClassPathContent {
 
     private void addLibrary(List<? extends ZipEntry> files) {
         others.add(Sha256.abbreviated(files.stream()
-                .filter(file -> !BUILD_INFO.matcher(file.getName()).matches())
+                .filter(file -> !ResourceDigest.describesBuild(file.getName()))
                 .map(file -> file.getName() + " " + file.getCrc())
                 .sorted()
                 .collect(Collectors.joining("\n"))));
     }
 
     private void add(String name, InputStream in) throws IOException {
-        boolean isClass = name.endsWith(".class");
-        byte[] start = isClass ? in.readAllBytes() : in.readNBytes(MAX_TEXT_BYTES);
-        Optional<ProjectClass> type = isClass ? ProjectClass.read(start) : Optional.empty();
+        if (!name.endsWith(".class")) {
+            addResource(name, in);
+            return;
+        }
+        byte[] bytes = in.readAllBytes();
+        Optional<ProjectClass> type = ProjectClass.read(bytes);
         if (type.isPresent()) {
             classes.computeIfAbsent(type.get().name(), key -> new ArrayList<>()).add(type.get());
-        } else if (!BUILD_INFO.matcher(name).matches()) {
-            String text = new String(start, StandardCharsets.ISO_8859_1);
-            boolean isText = start.length < MAX_TEXT_BYTES && text.indexOf(0) < 0;
-            others.add(name + " " + (isText ? addText(text) : checksum(start, in)));
+        } else {
+            addResource(name, new ByteArrayInputStream(bytes));
         }
     }
 
-    /** Returns a digest that ignores line endings, which Git may convert. */
-    private String addText(String text) {
-        inResources.add(text);
-        return Sha256.abbreviated(
-                text.lines().map(line -> SECRET.matcher(line).replaceAll("")).collect(Collectors.joining("\n")));
-    }
-
-    private static String checksum(byte[] start, InputStream rest) throws IOException {
-        CRC32 checksum = new CRC32();
-        checksum.update(start);
-        rest.transferTo(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
-        return Long.toString(checksum.getValue());
+    private void addResource(String name, InputStream in) throws IOException {
+        if (!ResourceDigest.describesBuild(name)) {
+            others.add(name + " " + ResourceDigest.of(in, inResources::add));
+        }
     }
 }

@@ -1,0 +1,46 @@
+package dev.postage.report.cli.comparison;
+
+import dev.postage.report.cli.session.Annotations;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.section.EarlyVerdict;
+import dev.postage.report.document.text.PlainText;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Prints verdicts while a comparison goes on. They go to standard error, because the final report repeats them. Not
+ * thread-safe.
+ */
+final class EarlyVerdicts implements Findings.Verdicts {
+    private static final int MAX_AT_ONCE = 3;
+
+    private final Console console;
+    private final Set<String> printed = new HashSet<>();
+
+    EarlyVerdicts(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public void checked(String part, ReportDocument soFar) {
+        print("after the " + part + ": " + EarlyVerdict.summary(soFar));
+        counted(soFar);
+    }
+
+    @Override
+    public void counted(ReportDocument cases) {
+        List<String> unprinted =
+                EarlyVerdict.findings(cases).stream().filter(printed::add).toList();
+        unprinted.stream().limit(MAX_AT_ONCE).forEach(this::print);
+        if (unprinted.size() > MAX_AT_ONCE) {
+            print("and " + PlainText.counted(unprinted.size() - MAX_AT_ONCE, "more finding"));
+        }
+    }
+
+    private void print(String sentence) {
+        console.note(new Annotations(console).plain(PlainText.printable(sentence)));
+    }
+}

@@ -1,0 +1,124 @@
+package dev.postage.report.compare;
+
+import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.builds.CommitOptions.Subject;
+import dev.postage.report.compare.cache.SuiteCache;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.methods.MethodComparison;
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.MovedTests;
+import dev.postage.report.compare.suites.SavedSuites;
+import dev.postage.report.compare.suites.SuiteComparison;
+import dev.postage.report.compare.suites.SuiteComparisonNotes;
+import dev.postage.report.compare.suites.SuiteCounter;
+import dev.postage.report.document.Account;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.verdict.LimitException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Counts and compares the ordinary tests of two commits, taking those of the base from the cache if it can.
+ *
+ * @param folder for files of this measurement alone
+ */
+record TestComparison(Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
+
+    /** A limit may be meant for any module, and a change that reaches no tests still gets a report. */
+    CountedSuites countWorkingTree() throws LaunchException, IOException, InterruptedException {
+        Files.write(changedFiles(), checkout.changedFileNames(base, now));
+        if (options.limits().isEmpty() && options.subject() != Subject.SCENARIOS_OR_TESTS) {
+            checkout.limitToChange(base, now);
+        }
+        CountedSuites reached = counter(now).count(List.of());
+        if (!reached.suites().isEmpty() || reached.build().unreached().isEmpty()) {
+            return reached;
+        }
+        checkout.includeAll();
+        return counter(now).count(List.of());
+    }
+
+    /**
+     * Counts the base if necessary, and adds the verdicts to the findings.
+     *
+     * @param suites the tests of the working tree, at least one
+     * @return what the changed methods cost in the tests
+     */
+    MethodComparison compare(CountedSuites suites, Findings findings)
+            throws LaunchException, LimitException, IOException, InterruptedException {
+        // once it is committed or merged, the working tree is the base of the next comparison
+        save(now, suites);
+        Optional<SavedSuites> cached = cachedBase(suites);
+        Optional<CountedSuites> counted = cached.isPresent()
+                ? Optional.empty()
+                : Optional.of(counter(base).count(List.of()));
+        SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
+        return judge(
+                new MovedTests(before, suites).followed(),
+                counted,
+                checkout.movedToNewerJdk() ? counter(now).count(List.of()) : suites,
+                findings);
+    }
+
+    /** @param counted the base's run; empty if its counts came from the cache */
+    private MethodComparison judge(
+            SavedSuites before, Optional<CountedSuites> counted, CountedSuites suites, Findings findings)
+            throws LimitException, IOException, InterruptedException {
+        checkout.steps().step("comparing the tests");
+        MethodComparison methods = new MethodComparison(before.code().editsIn(suites.classes()));
+        new SuiteComparison(base.name(), before, suites, options.limits(), options.strict())
+                .reports(counter(now), methods, folder)
+                .forEach(findings::put);
+        Stream.concat(Stream.of(suites), counted.stream())
+                .map(CountedSuites::lackingCounts)
+                .forEach(findings.uncheckedModules()::addAll);
+        findings.uncheckedModules().addAll(before.troubles().keySet());
+        List<String> notes = findings.notes();
+        notes.addAll(new SuiteComparisonNotes(base.name(), before, counted, suites).sentences());
+        notes.addAll(suites.build().adjustments().notes());
+        notes.addAll(before.notes());
+        if (!new Account(findings.merged()).uncheckedMethods().isEmpty()) {
+            suites.build().adjustments().howToRunOtherTests().ifPresent(notes::add);
+        }
+        return methods;
+    }
+
+    /** If the libraries have changed, only a build of the base can tell what its snapshots and version ranges resolve to today. */
+    private Optional<SavedSuites> cachedBase(CountedSuites suites)
+            throws LaunchException, IOException, InterruptedException {
+        Optional<SavedSuites> found = cache.find(base, checkout.description(), libraries(now), suites);
+        if (found.isPresent() || !cache.mayHave(base, checkout.description(), libraries(now), suites)) {
+            return found;
+        }
+        checkout.build(base);
+        return cache.find(base, checkout.description(), libraries(base), suites);
+    }
+
+    private SavedSuites save(Commit commit, CountedSuites counted)
+            throws LaunchException, IOException, InterruptedException {
+        SavedSuites saved = SavedSuites.of(counted, folder);
+        cache.add(commit, checkout.description(), libraries(commit), counted, saved);
+        return saved;
+    }
+
+    private SuiteCounter counter(Commit commit) {
+        return new SuiteCounter(checkout, commit, cache.classFolder(folder), changedFiles());
+    }
+
+    private Path changedFiles() {
+        return folder.resolve("changed-files");
+    }
+
+    /** A base that was not built is assumed to use the libraries of the working tree. */
+    Map<String, List<Jar>> libraries(Commit commit) {
+        return checkout.libraries(commit).or(() -> checkout.libraries(now)).orElseThrow();
+    }
+}

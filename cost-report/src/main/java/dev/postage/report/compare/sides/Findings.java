@@ -1,0 +1,176 @@
+package dev.postage.report.compare.sides;
+
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.Report;
+import dev.postage.report.verdict.ScenarioResult;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What a comparison has found so far. It needs no files to make a report, because a signal may have them deleted at any
+ * moment. Not thread-safe.
+ */
+public final class Findings {
+    private static final String STOPPED = "not finished, because the command was stopped";
+
+    private final Verdicts verdicts;
+    private final Map<String, ReportDocument> reports = new LinkedHashMap<>();
+    private final Map<String, List<ScenarioResult>> unexplained = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private final Set<String> uncheckedModules = new TreeSet<>();
+    private final List<String> overBudget = new ArrayList<>();
+    private final List<String> unfinished = new ArrayList<>();
+    private Upgrade differences = new Upgrade(List.of(), List.of());
+    private UnaryOperator<ReportDocument> settlement = UnaryOperator.identity();
+
+    /** Is told verdicts ahead of the final report. */
+    public interface Verdicts {
+        /** A part, such as the tests, has been checked, and the report has all parts up to it. */
+        void checked(String part, ReportDocument soFar);
+
+        /** Some cases have been counted on both sides. Their source lines are not known yet. */
+        void counted(ReportDocument cases);
+    }
+
+    /** The work that fills the findings. */
+    public interface Comparison<E extends Exception, F extends Exception> {
+        /** Returns the complete report. */
+        ReportDocument run() throws E, F, LaunchException, IOException, InterruptedException;
+    }
+
+    /** @param parts what is expected to be measured, such as {@code tests} */
+    public Findings(Verdicts verdicts, List<String> parts) {
+        this.verdicts = verdicts;
+        unfinished.addAll(parts);
+    }
+
+    /**
+     * Runs a comparison. If the thread is interrupted, the report has what was found until then, and a failure that
+     * names the rest.
+     */
+    public <E extends Exception, F extends Exception> ReportDocument untilStopped(Comparison<E, F> comparison)
+            throws E, F, LaunchException, IOException {
+        try {
+            ReportDocument whole = comparison.run();
+            return Thread.interrupted() ? stopped() : whole;
+        } catch (InterruptedException e) {
+            return stopped();
+        } catch (Exception e) {
+            // stopping ends the programs and deletes their files, which can cause any error
+            if (Thread.interrupted()) {
+                return stopped();
+            }
+            throw e;
+        }
+    }
+
+    private ReportDocument stopped() {
+        String missing = unfinished.isEmpty() ? "report" : PlainText.enumerated(unfinished);
+        reports.put(unusedLabel(missing, "stopped"), of(List.of(new Failed(missing, STOPPED))));
+        return report();
+    }
+
+    /** Replaces the list of the parts that are still to be measured. */
+    public void expect(List<String> parts) {
+        unfinished.clear();
+        unfinished.addAll(parts);
+    }
+
+    /** Sets the last step of every report, which applies the accepted costs and settles the exit code. */
+    public void settleWith(UnaryOperator<ReportDocument> step) {
+        settlement = step;
+    }
+
+    /** Sentences for the report, to which callers add. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    /** The modules whose tests were not all counted on both sides, to which callers add. */
+    public Set<String> uncheckedModules() {
+        return uncheckedModules;
+    }
+
+    /** Adds the names of benchmarks that the budget did not pay for. */
+    public void addOverBudget(List<String> benchmarks) {
+        overBudget.addAll(benchmarks);
+    }
+
+    public boolean hasReports() {
+        return !reports.isEmpty();
+    }
+
+    /** The names of the scenarios in all reports. */
+    public List<String> scenarios() {
+        return reports.values().stream()
+                .flatMap(report -> report.scenarios().stream())
+                .map(ReportDocument.Entry::name)
+                .toList();
+    }
+
+    /** Qualifies a label if a report has it already, as that of a module called "benchmarks" does. */
+    public String unusedLabel(String label, String qualifier) {
+        return reports.containsKey(label) ? label + " (" + qualifier + ")" : label;
+    }
+
+    /** Adds verdicts that rest on counts alone to a report, until {@link #put} replaces it. */
+    public void add(String label, List<Judged> counted) {
+        if (!counted.isEmpty()) {
+            List<ScenarioResult> all = unexplained.computeIfAbsent(label, any -> new ArrayList<>());
+            all.addAll(counted);
+            reports.put(label, of(all));
+            verdicts.counted(of(List.copyOf(counted)));
+        }
+    }
+
+    /** Adds or replaces a report. */
+    public void put(String label, ReportDocument report) {
+        reports.put(label, report);
+    }
+
+    /**
+     * Ends a part, and announces the verdict so far if further parts follow.
+     *
+     * @param known how the sides differ, with the costs of the changed methods up to now
+     */
+    public void finish(String part, Upgrade known) {
+        differences = known;
+        unfinished.remove(part);
+        if (!unfinished.isEmpty() && hasReports()) {
+            verdicts.checked(part, report());
+        }
+    }
+
+    /** The merged reports, without the settlement; there must be at least one. */
+    public ReportDocument merged() {
+        return ReportDocument.merged(reports);
+    }
+
+    /** The report on everything so far; there must be at least one. */
+    public ReportDocument report() {
+        List<String> all = Stream.concat(differences.notes().stream(), notes.stream())
+                .distinct()
+                .toList();
+        return settlement.apply(new Account(merged())
+                .lacking(List.copyOf(uncheckedModules))
+                .of(new Upgrade(differences.jars(), all, differences.changedMethods(), overBudget)));
+    }
+
+    private static ReportDocument of(List<ScenarioResult> results) {
+        return ReportDocument.of(new Report(results, false));
+    }
+}
