@@ -113,7 +113,7 @@ final class CommitComparison {
     }
 
     /** What the working tree has besides ordinary tests, in the order in which it is measured. */
-    private List<String> furtherParts() throws LaunchException, ConfigurationException, IOException, InterruptedException {
+    private List<String> furtherParts() throws LaunchException, IOException, InterruptedException {
         List<BuiltModule> modules = checkout.build(now);
         List<String> parts = new ArrayList<>();
         if (modules.stream().anyMatch(ProjectScenarios::existIn)) {
@@ -122,7 +122,7 @@ final class CommitComparison {
         if (!ProjectCostTests.find(modules).isEmpty()) {
             parts.add(COST_TESTS);
         }
-        if (!ModuleBenchmarks.mayExistIn(modules).isEmpty() || ModuleBenchmarks.areListedIn(modules)) {
+        if (!ModuleBenchmarks.mayExistIn(modules).isEmpty() || modules.stream().anyMatch(ModuleBenchmarks::areListedIn)) {
             parts.add(BENCHMARKS);
         }
         return parts;

@@ -94,7 +94,8 @@ record ShopProject(Path folder) {
         return run.out().replaceAll("\\s+", " ").replaceAll("\\S+\\.log", "LOG");
     }
 
-    private CommandLineRun compare(String cache, String place, String... arguments) throws IOException {
+    /** Compares once, with this value of {@code POSTAGE_CACHE}. */
+    CommandLineRun compare(String cache, String place, String... arguments) throws IOException {
         Map<String, String> variables = new HashMap<>(System.getenv());
         variables.put("POSTAGE_CACHE", cache);
         variables.remove("GITHUB_STEP_SUMMARY");

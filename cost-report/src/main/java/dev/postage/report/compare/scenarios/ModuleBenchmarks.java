@@ -53,16 +53,16 @@ public record ModuleBenchmarks(
         return found;
     }
 
-    /** Whether a {@code postage.yaml} lists benchmarks, which may be on any class path. */
-    public static boolean areListedIn(List<BuiltModule> modules) throws ConfigurationException {
-        for (BuiltModule module : modules) {
-            if (ProjectScenarios.existIn(module)
+    /** Whether its {@code postage.yaml} lists benchmarks, which may be on any class path. */
+    public static boolean areListedIn(BuiltModule module) {
+        try {
+            return ProjectScenarios.existIn(module)
                     && ProjectScenarios.configuration(module).scenarios().stream()
-                            .anyMatch(scenario -> BenchmarkCase.isOne(scenario.plan()))) {
-                return true;
-            }
+                            .anyMatch(scenario -> BenchmarkCase.isOne(scenario.plan()));
+        } catch (ConfigurationException e) {
+            // the tests get their verdict first, and the scenarios then report this
+            return false;
         }
-        return false;
     }
 
     private static boolean mayExistIn(BuiltModule module) throws IOException {

@@ -34,6 +34,7 @@ public final class Findings {
     private final Set<String> uncheckedModules = new TreeSet<>();
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
+    private int announced;
     private Upgrade differences = new Upgrade(List.of(), List.of());
     private UnaryOperator<ReportDocument> settlement = UnaryOperator.identity();
 
@@ -143,14 +144,15 @@ public final class Findings {
     }
 
     /**
-     * Ends a part, and announces the verdict so far if further parts follow.
+     * Ends a part, and announces the verdict so far if the part has added to it and further parts follow.
      *
      * @param known how the sides differ, with the costs of the changed methods up to now
      */
     public void finish(String part, Upgrade known) {
         differences = known;
         unfinished.remove(part);
-        if (!unfinished.isEmpty() && hasReports()) {
+        if (!unfinished.isEmpty() && reports.size() > announced) {
+            announced = reports.size();
             verdicts.checked(part, report());
         }
     }

@@ -6,62 +6,105 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
     private final Progress progress = new Progress();
+    private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    private Duration elapsed = Duration.ZERO;
 
     @Test
-    void namesTheOpenActivitiesAndTheTime() {
-        try (Progress.Activity outer = progress.begin("building main")) {
-            assertThat(lineAfter(10)).isEqualTo("postage: still running after 10 s: building main");
+    void logsEachStepOnceAndThenEveryHalfMinute() {
+        show(false, 120);
+        progress.step("building main");
+        runUntil(5);
+        progress.step("testing main");
+        progress.detail("3 tests done");
+        runUntil(40);
+        progress.step("building main");
+        progress.begin("run 2 of 5");
+        runUntil(70);
+        progress.endAll();
+        runUntil(200);
 
-            outer.describe("measuring main");
-            Progress.Activity inner = progress.begin("run 2 of 5");
-            assertThat(lineAfter(90)).isEqualTo("postage: still running after 1 min 30 s: measuring main, run 2 of 5");
-
-            inner.close();
-            assertThat(lineAfter(120)).isEqualTo("postage: still running after 2 min 0 s: measuring main");
-        }
-        assertThat(lineAfter(150)).isEmpty();
+        assertThat(lines())
+                .containsExactly(
+                        "postage: [0:00] building main",
+                        "postage: [0:05] testing main",
+                        "postage: [0:35] testing main, 3 tests done",
+                        "postage: [1:05] building main, run 2 of 5");
     }
 
     @Test
-    void isSilentWhileABarIsDrawn() {
-        progress.begin("measuring main");
-        Progress.Activity bar = progress.begin("run 2 of 5", true);
-        assertThat(lineAfter(10)).isEmpty();
+    void leavesNothingInTheLogOfAQuickCommand() {
+        show(false, 120);
+        progress.begin("reading the counts files");
+        runUntil(9);
+        assertThat(lines()).isEmpty();
 
-        bar.close();
-        assertThat(lineAfter(20)).isNotEmpty();
-    }
-
-    @Test
-    void logsEverLessOftenButAtLeastEveryFiveMinutes() {
-        assertThat(Progress.interval(Duration.ofSeconds(10))).hasSeconds(30);
-        assertThat(Progress.interval(Duration.ofSeconds(40))).hasSeconds(120);
-        assertThat(Progress.interval(Duration.ofHours(1))).hasMinutes(5);
+        runUntil(10);
+        assertThat(lines()).containsExactly("postage: [0:10] reading the counts files");
     }
 
     @Test
     void updatesOneLineInATerminalAndErasesItBeforeOtherOutput() {
-        ByteArrayOutputStream screen = new ByteArrayOutputStream();
-        PrintStream terminal = new PrintStream(screen, true, StandardCharsets.UTF_8);
-        progress.begin("building");
+        show(true, 30);
+        progress.step("testing main");
+        runUntil(1);
+        progress.detail("1,200 tests done");
+        runUntil(2);
+        print("done\n");
 
-        progress.draw(terminal, Duration.ofSeconds(10), 80);
-        progress.draw(terminal, Duration.ofSeconds(11), 80);
-        new PrintStream(progress.yieldingTo(screen), true, StandardCharsets.UTF_8).print("done");
-
-        String erased = "\r" + " ".repeat(43) + "\r";
         assertThat(screen.toString(StandardCharsets.UTF_8))
-                .isEqualTo("postage: still running after 10 s: building" + erased
-                        + "postage: still running after 11 s: building" + erased + "done");
+                .isEqualTo("postage: [0:01] testing main" + erased(28) + "postage: [0:02] testing mai..." + erased(30)
+                        + "done\n");
     }
 
-    private String lineAfter(int seconds) {
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        progress.print(new PrintStream(printed, true, StandardCharsets.UTF_8), Duration.ofSeconds(seconds));
-        return printed.toString(StandardCharsets.UTF_8).strip();
+    @Test
+    void doesNotOverwriteAnUnfinishedLineOfAProgram() {
+        show(true, 80);
+        progress.step("measuring");
+        print("Loading");
+        runUntil(1);
+        print(" done\n");
+        runUntil(2);
+
+        assertThat(lines()).containsExactly("Loading done", "postage: [0:02] measuring");
+    }
+
+    @Test
+    void numbersRunsAcrossMeasurements() {
+        RunCounter runs = progress.runs();
+        runs.expect(2);
+        List<String> first = List.of(runs.next(), runs.next(), runs.next());
+        runs.expect(2);
+
+        assertThat(first).containsExactly("run 1 of 2", "run 2 of 2", "run 3 of 3");
+        assertThat(runs.next()).isEqualTo("run 4 of 5");
+    }
+
+    private void show(boolean live, int columns) {
+        progress.showOn(new Progress.Display(
+                new PrintStream(screen, true, StandardCharsets.UTF_8), live, columns, () -> elapsed));
+    }
+
+    private void runUntil(int seconds) {
+        while (elapsed.toSeconds() < seconds) {
+            elapsed = elapsed.plusSeconds(1);
+            progress.tick();
+        }
+    }
+
+    private void print(String text) {
+        new PrintStream(progress.yieldingTo(screen), true, StandardCharsets.UTF_8).print(text);
+    }
+
+    private static String erased(int columns) {
+        return "\r" + " ".repeat(columns) + "\r";
+    }
+
+    private List<String> lines() {
+        return screen.toString(StandardCharsets.UTF_8).lines().toList();
     }
 }

@@ -1,0 +1,54 @@
+package dev.postage.report.compare.builds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BuildWatcherTest {
+    private final List<Long> counts = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void countsGradlesOutcomesOnceTheirRowsAreWhole() throws IOException {
+        try (BuildWatcher watcher = watcher()) {
+            append("facts", "shop\toutput\tbuild\n", watcher);
+            append("facts", "shop\ttesting\t\nshop\toutcome\tTillTest\tadds\tPASSED\t\nshop\toutcome\tTi", watcher);
+            append("facts", "llTest\tcloses\tPASSED\t\n", watcher);
+        }
+
+        assertThat(counts).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void addsUpSurefiresReportsAcrossModules() throws IOException {
+        try (BuildWatcher watcher = watcher()) {
+            append("facts", "core\treports\t" + folder.resolve("core") + "\n", watcher);
+            append("core/TEST-Till.xml", "<testsuite><testcase name='a'/>", watcher);
+            append("core/TEST-Till.xml", "<testcase name='b'/></testsuite>", watcher);
+            append("facts", "web\treports\t" + folder.resolve("web") + "\n", watcher);
+            append("web/junitreports/TEST-Page.xml", "<testcase name='c'/>", watcher);
+            append("web/TEST-Page.xml", "<testcase name='c'/>", watcher);
+        }
+
+        assertThat(counts).containsExactly(0L, 1L, 2L, 2L, 2L, 3L);
+    }
+
+    private BuildWatcher watcher() {
+        return new BuildWatcher(new BuildExchange(folder), counts::add);
+    }
+
+    private void append(String name, String text, BuildWatcher watcher) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        Files.writeString(folder.resolve(name), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        watcher.poll();
+    }
+}

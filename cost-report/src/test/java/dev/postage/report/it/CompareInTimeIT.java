@@ -1,0 +1,157 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.postage.report.document.ReportDocument;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares commits of real builds that have tests and benchmarks, within a budget or until a signal stops the command. */
+@Tag("ci")
+final class CompareInTimeIT {
+    private static final int TERMINATED = 143;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void measuresTheBenchmarksOfChangedCodeFirstAndBuildsACachedBaseOnlyOnce() throws Exception {
+        ShopProject shop = mavenShop("""
+                @Param({"1", "2", "3", "4", "5", "6"}) public int size;
+                @Benchmark public Object about() { return core.Till.class; }
+                @Benchmark public void sells() { core.Till.add(); }
+                """);
+        shop.till("core", 11);
+
+        CommandLineRun run = shop.compareIn(".", "--json", json().toString()).ends(3);
+
+        ReportDocument report = ReportDocument.read(Files.readString(json()));
+        assertThat(report.measured().get(0).name()).isEqualTo("shop.Bench#sells[size=6]");
+        assertThat(report.measured()).allMatch(each -> each.name().contains("sells"));
+        int rest = 12 - report.measured().size();
+        assertThat(report.upgrade().orElseThrow().benchmarksOverBudget())
+                .hasSize(rest)
+                .contains("shop.Bench#about[size=6]");
+        assertThat(run.out()).contains("add --all-benchmarks", rest + " benchmarks not checked");
+        assertThat(run.err()).containsSubsequence("after the tests: 1 test", "11 objects instead of 10");
+        assertThat(builds()).hasSize(2);
+
+        CommandLineRun all = shop.compare(folder.resolve("cache").toString(), ".", "--all-benchmarks");
+
+        assertThat(all.ends(3).out()).contains("12 scenarios: 6 pass, 6 fail").doesNotContain("not checked");
+        assertThat(builds()).hasSize(3);
+    }
+
+    @Test
+    void reportsTheTestsIfItIsStoppedDuringTheBenchmarks() throws Exception {
+        Path started = folder.resolve("started");
+        ShopProject shop = mavenShop("""
+                @Setup public void hangs() throws Exception { new java.io.File("%s").createNewFile(); Thread.sleep(600_000); }
+                @Benchmark public void sells() { core.Till.add(); }
+                """.formatted(started));
+        shop.till("core", ShopProject.MANY);
+        shop.write(".gitignore", "/out\n/err\n/temporary\n/summary.md\n");
+        CommandLineProcess postage = CommandLineProcess.start(
+                folder.resolve("shop"),
+                List.of(),
+                Map.of("POSTAGE_PROGRESS", "on"),
+                "compare",
+                "main",
+                "--json",
+                json().toString());
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> Files.exists(started) || !postage.process().isAlive());
+        assertThat(postage.err())
+                .containsSubsequence(
+                        "] building the working tree",
+                        "] testing the working tree",
+                        "after the tests: 1 test or listener (tests): 1 fail",
+                        "core.Till.add(Till.java:4) has changed",
+                        "] measuring the benchmarks of main");
+
+        postage.process().destroy();
+
+        assertThat(postage.ends(TERMINATED).out())
+                .contains("core.Till.add(Till.java:4) has changed", "Postage-Accept: core.Till#add")
+                .contains("benchmarks: not finished, because the command was stopped")
+                .endsWith("(stopped)\n");
+        ReportDocument report = ReportDocument.read(Files.readString(json()));
+        assertThat(report.exitCode()).isEqualTo(1);
+        assertThat(report.suites()).hasSize(1);
+    }
+
+    @Test
+    void restoresTheJarsOfAGradleBuild() throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.write("gradlew", logging("gradle"));
+        shop.write("settings.gradle", "include 'core', 'bench'");
+        shop.write("build.gradle", """
+                subprojects { apply plugin: 'java'; repositories { mavenLocal(); mavenCentral() } }
+                project(':core') { dependencies { testImplementation 'junit:junit:4.13.2' } }
+                project(':bench') {
+                    sourceSets { jmh }
+                    dependencies {
+                        jmhImplementation project(':core'), 'org.openjdk.jmh:jmh-core:%1$s'
+                        jmhAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:%1$s'
+                    }
+                }
+                """.formatted(JmhProject.NEWEST));
+        commit(shop, "bench/src/jmh", "@Benchmark public void sells() { core.Till.add(); }");
+        String cache = folder.resolve("cache").toString();
+        shop.compare(cache, ".").ends(0);
+        shop.till("core", 11);
+
+        assertThat(shop.compare(cache, ".").ends(3).out()).contains("11 objects instead of 10", "Till.java:4");
+        assertThat(builds()).hasSize(2);
+    }
+
+    private ShopProject mavenShop(String benchmarks) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.write("mvnw", logging("mvn"));
+        String dependency =
+                "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
+        shop.write("pom.xml", """
+                <project>
+                  <modelVersion>4.0.0</modelVersion>
+                  <groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version>
+                  <properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
+                  <dependencies>%s%s</dependencies>
+                  <build><sourceDirectory>core/src/main/java</sourceDirectory><testSourceDirectory>core/src/test/java</testSourceDirectory></build>
+                </project>
+                """.formatted(
+                dependency.formatted("junit", "junit", "4.13.2"),
+                dependency.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)));
+        commit(shop, "core/src/test", benchmarks);
+        return shop;
+    }
+
+    private static void commit(ShopProject shop, String benchmarkSources, String benchmarks) throws Exception {
+        shop.till("core", 10);
+        shop.test("core", "test", "TillTest", "Till.add();");
+        shop.write(
+                benchmarkSources + "/java/shop/Bench.java",
+                JmhProject.source(benchmarks).replace(" extends Base", ""));
+        shop.commit();
+    }
+
+    /** A wrapper that notes each build. */
+    private String logging(String tool) {
+        return "echo built >> '" + folder.resolve("builds") + "'\nexec " + tool + " \"$@\"\n";
+    }
+
+    private List<String> builds() throws IOException {
+        return Files.readAllLines(folder.resolve("builds"));
+    }
+
+    private Path json() {
+        return folder.resolve("out.json");
+    }
+}
