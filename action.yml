@@ -85,7 +85,15 @@ runs:
         words=()
         while IFS= read -r word; do [ -z "${word// /}" ] || words+=("$word"); done <<<"$RUN"
         code=0
-        "$CHECKOUT/postage" "${words[0]}" --json "$results/result.json" --markdown "$results/comment.md" "${words[@]:1}" || code=$?
+        # without job control, the project's tests would inherit an ignored SIGINT
+        set -m
+        "$CHECKOUT/postage" "${words[0]}" --json "$results/result.json" --markdown "$results/comment.md" "${words[@]:1}" </dev/null &
+        set +m
+        postage=$!
+        # a job that is cancelled or times out signals only this shell, and Postage should report what it has
+        trap 'kill "$postage" 2>/dev/null && wait "$postage" || true' INT TERM
+        wait "$postage" || code=$?
+        trap - INT TERM
         if [ -f "$results/result.json" ]; then
           # the command above has already written the job summary and the annotations
           GITHUB_STEP_SUMMARY='' "$CHECKOUT/postage" merge "$results/result.json" --quiet -o "$results/report.html" --junit-xml "$results/tests.xml" || true

@@ -175,6 +175,19 @@ final class ActionTest {
     }
 
     @Test
+    void passesACancellationOnAndKeepsWhatPostageThenWrites() throws Exception {
+        script("postage", """
+                #!/bin/bash
+                trap 'sleep 0.2; echo so far >"$5"; exit 143' TERM
+                sleep 0.5; kill -TERM $PPID
+                for i in {1..100}; do sleep 0.1; done
+                """);
+
+        assertThat(output("Measure", Map.of("RUN", "compare"))).containsEntry("exit-code", "143");
+        assertThat(folder.resolve("results/comment.md")).hasContent("so far");
+    }
+
+    @Test
     void namesTheCacheAfterItsContent() throws Exception {
         script("postage", POSTAGE);
         String first = cacheContentAfter("classes");

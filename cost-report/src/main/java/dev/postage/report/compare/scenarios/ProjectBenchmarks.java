@@ -50,6 +50,12 @@ public record ProjectBenchmarks(
     private static final long SMALLEST_BUDGET = 13 * RunBudget.JVM_START;
 
     /**
+     * Tests share a warm JVM, but each run of a benchmark loads its classes and interprets most of its code. Observed in
+     * json-schema-validator: the same effort takes four to five times as long.
+     */
+    private static final long SLOWER_THAN_TESTS = 5;
+
+    /**
      * The cases of a module that the change can reach, in the order in which to measure them.
      *
      * @param distance the number of calls from its nearest case to changed code
@@ -71,7 +77,7 @@ public record ProjectBenchmarks(
             throws LaunchException, ConfigurationException, IOException, InterruptedException {
         meter.engines().step("choosing the benchmarks");
         List<Candidates> modules = candidates();
-        long left = Math.max(testEffort.orElse(0), SMALLEST_BUDGET);
+        long left = Math.max(testEffort.orElse(0) / SLOWER_THAN_TESTS, SMALLEST_BUDGET);
         for (int i = 0; i < modules.size(); i++) {
             Candidates each = modules.get(i);
             long share = left > 0 ? Math.max(1, left / (modules.size() - i)) : 0;

@@ -37,6 +37,7 @@ public final class TestData {
     private final Map<String, Long> checksums = new HashMap<>();
     private final UnaryOperator<String> content;
     private final Map<String, List<String>> references = new HashMap<>();
+    private final Map<MethodKey, Optional<Sources>> byTest = new HashMap<>();
 
     /** The resources by each ending of their path. */
     private final Map<String, Set<String>> byName = new HashMap<>();
@@ -105,7 +106,11 @@ public final class TestData {
 
     /** A test's data; empty if it has none. A dynamic test has the data of its factory. */
     public Optional<Sources> of(MethodKey row) {
-        MethodKey test = methodOf(row);
+        // a factory can make thousands of tests
+        return byTest.computeIfAbsent(methodOf(row), this::find);
+    }
+
+    private Optional<Sources> find(MethodKey test) {
         Set<TestFragment> arguments = code.argumentsOf(test);
         Set<TestFragment> all = new HashSet<>(code.usedBy(test));
         all.addAll(arguments);
@@ -127,8 +132,9 @@ public final class TestData {
     /** The methods that make arguments for some of these tests, and that no test or set-up uses otherwise. */
     public Set<MethodKey> providers(Set<MethodKey> rows) {
         Set<TestFragment> providers = new HashSet<>();
-        rows.forEach(row -> providers.addAll(code.argumentsOf(methodOf(row))));
-        rows.forEach(row -> providers.removeAll(code.usedBy(methodOf(row))));
+        Set<MethodKey> tests = rows.stream().map(TestData::methodOf).collect(Collectors.toSet());
+        tests.forEach(test -> providers.addAll(code.argumentsOf(test)));
+        tests.forEach(test -> providers.removeAll(code.usedBy(test)));
         return methods(providers).map(MethodCode::key).collect(Collectors.toSet());
     }
 
