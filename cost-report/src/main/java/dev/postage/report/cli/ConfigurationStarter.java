@@ -16,6 +16,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.launch.jmh.BenchmarkSuite;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.verdict.ExitCode;
@@ -48,18 +49,16 @@ public final class ConfigurationStarter {
     /**
      * Writes {@code postage.yaml} to the working directory, unless the numbers are not exact.
      *
-     * @param messages N
      * @param force whether an existing file is replaced
      * @return the exit code
      * @throws LaunchException if the JVM cannot be measured
      * @throws IOException if the file cannot be written
      */
-    public int write(ScenarioPlan plan, long messages, boolean force)
+    public int write(ScenarioPlan plan, MessageCount messages, boolean force)
             throws LaunchException, IOException, InterruptedException {
         Path file = target(plan, force);
-        RunSeries series = new RunSeries(List.of(1L, messages, 2 * messages), false, 1);
         long begin = System.nanoTime();
-        Report report = measure(plan, series);
+        Report report = measure(plan, messages);
         Duration each = Duration.ofNanos((System.nanoTime() - begin)
                 / 4
                 / (plan.isService() ? 1 : report.results().size()));
@@ -73,7 +72,7 @@ public final class ConfigurationStarter {
         }
         StarterConfiguration starter = new StarterConfiguration(
                 plan,
-                messages,
+                messages.length(),
                 session.settings().clock(),
                 report.judged().stream().map(Judged::cost).toList());
         OutputFile.write(file, starter.text(each.compareTo(SLOW) > 0 && !plan.isService()));
@@ -87,9 +86,10 @@ public final class ConfigurationStarter {
         return ExitCode.WITHIN_LIMITS.code();
     }
 
-    private Report measure(ScenarioPlan plan, RunSeries series) throws LaunchException, InterruptedException {
+    private Report measure(ScenarioPlan plan, MessageCount messages) throws LaunchException, InterruptedException {
+        RunSeries series = new RunSeries(messages.deliveries(), false, 1);
         if (!BenchmarkSuite.isStartedBy(plan.program())) {
-            return session.report(session.engine(), Request.unjudged(session.timed(plan), series));
+            return session.report(session.engine(), Request.unjudged(session.timed(plan), series), messages, () -> {});
         }
         ScenarioSelection cases =
                 Benchmarks.selection(Benchmarks.cases(session.timed(plan), console::note), Expectation.OPEN);

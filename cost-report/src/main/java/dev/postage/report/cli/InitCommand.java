@@ -11,6 +11,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.jmh.BenchmarkSuite;
+import dev.postage.report.measure.MessageCount;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,10 @@ final class InitCommand extends LaunchingCommand {
             throw new UsageException(
                     "--at cannot be saved for benchmarks, because each gets its own number of operations. Leave it out");
         }
-        return new ConfigurationStarter(jvmOptions.session(console, cleanup)).write(plan, program.middle(), force);
+        // a configuration can only describe runs of 1, N and 2N
+        MessageCount messages = program.givenMiddle()
+                .map(given -> MessageCount.exactly(List.of(1L, given, 2 * given)))
+                .orElseGet(program::messages);
+        return new ConfigurationStarter(jvmOptions.session(console, cleanup)).write(plan, messages, force);
     }
 }

@@ -2,106 +2,157 @@ package dev.postage.report.measure;
 
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.Run;
+import dev.postage.report.runs.Tally;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Ends a measurement whose first counts show that its messages are expensive. It reads the runs that are made anyway, and adds one
- * short run if they suggest so. Not thread-safe.
+ * Ends a measurement whose first counts show that its messages exceed the {@link RunBudget}. It reads the runs that are made anyway, and
+ * adds short runs if they suggest so. Fewer messages would miss a cost that only sets in later, so the early ones must be expensive
+ * too. Not thread-safe.
  */
 final class ExpensiveMessageCheck implements RunCheck {
-    /** N messages with more instructions than this are expensive. Observed: in Jdbi, counting that many by line takes about half a minute. */
-    static final long BUDGET = 500_000_000;
+    private static final long SHORT_RUN = 2 * RunBudget.FEW;
+    private static final long SHORTEST_RUN = 2 * RunBudget.FEWEST;
 
-    /**
-     * The first message also loads classes, so it overstates the others. A short run is only worth its JVM if N such messages would
-     * take minutes.
-     */
-    private static final long FIRST_MESSAGE_FACTOR = 100;
+    /** With more expensive messages, the short run that rules out a long warm-up would take longer than the whole measurement. */
+    private static final long MOST_FOR_SHORT_RUN = 100_000_000;
 
-    private static final long SHORT_RUN = 20;
-
-    private final long mostPerMessage;
+    private final long usual;
     private final boolean startsWithShortRun;
-    private boolean triedShortRun;
-    private Optional<Run> shortRun = Optional.empty();
-    private boolean ended;
+
+    /** By their number of messages. Empty if a run failed, as it does in a program that only has input for the usual numbers. */
+    private final NavigableMap<Long, Optional<Run>> runs = new TreeMap<>();
+
+    private long length;
 
     /**
      * A check for one measurement.
      *
-     * @param messages its N, above 100
-     * @param startsWithShortRun for a measurement that has no small run of its own; needs a delivery point
+     * @param usual its N
+     * @param startsWithShortRun for a measurement that has no small run of its own
      */
-    ExpensiveMessageCheck(long messages, boolean startsWithShortRun) {
-        this.mostPerMessage = BUDGET / messages;
+    ExpensiveMessageCheck(long usual, boolean startsWithShortRun) {
+        this.usual = usual;
+        this.length = usual;
         this.startsWithShortRun = startsWithShortRun;
     }
 
-    /** Whether it has ended the measurement. */
-    boolean ended() {
-        return ended;
+    /** The N that suits the messages. If it is not the usual one, the measurement has been ended. */
+    long length() {
+        return length;
     }
 
     @Override
     public void check(List<Run> made, Trial trial) throws LaunchException, InterruptedException {
-        ended = ended || (made.size() <= 2 && isExpensive(made, trial));
-        if (ended) {
+        if (length == usual && made.size() <= 2) {
+            length = lengthAfter(made, trial);
+        }
+        if (length < usual) {
             throw new LaunchException("stopped, because its messages are expensive");
         }
     }
 
-    private boolean isExpensive(List<Run> made, Trial trial) throws InterruptedException {
+    long lengthAfter(List<Run> made, Trial trial) throws InterruptedException {
         if (made.isEmpty()) {
-            return startsWithShortRun && isExpensiveInShortRun(made, trial);
+            return startsWithShortRun && mayBeExpensive(trial) ? byShortRuns(trial) : usual;
         }
         Run last = made.get(made.size() - 1);
+        runs.put(last.n(), Optional.of(last));
         if (last.n() == 1) {
-            return instructions(last) > FIRST_MESSAGE_FACTOR * mostPerMessage && isExpensiveInShortRun(made, trial);
+            // the first message also loads classes, so it overstates the others
+            return RunBudget.isFarOver(effort(last), usual) ? byShortRuns(trial) : usual;
         }
-        // fewer messages would miss a cost that only sets in later, so the early ones must be expensive too
-        return last.window().isPresent()
-                ? isExpensiveAround(100, last) && shortRun(trial).isPresent()
-                : isExpensiveBetween(made.get(0), last) && isExpensiveInShortRun(made, trial);
+        if (lengthFor(last) == usual || run(SHORT_RUN, trial).isEmpty()) {
+            return usual;
+        }
+        boolean expensiveSoon = last.window().isPresent() && usual > RunBudget.ENOUGH_FOR_LEAKS;
+        return Math.min(byShortRuns(trial), expensiveSoon ? RunBudget.ENOUGH_FOR_LEAKS : usual);
     }
 
-    private boolean isExpensiveInShortRun(List<Run> made, Trial trial) throws InterruptedException {
-        return shortRun(trial)
-                .filter(run ->
-                        run.window().isPresent() ? isExpensiveAround(10, run) : isExpensiveBetween(made.get(0), run))
+    private boolean mayBeExpensive(Trial trial) throws InterruptedException {
+        Optional<Run> suspect = run(SHORTEST_RUN, trial).filter(run -> {
+            long first = run.window().isPresent() ? effortUpTo(1, run) : 0;
+            return RunBudget.isFarOver(first, usual)
+                    || RunBudget.length((effort(run) - first) / (run.n() - 1), usual) < usual;
+        });
+        // without a delivery point, only another run shows the share of the startup
+        return suspect.isPresent()
+                && (suspect.get().window().isPresent() || run(1, trial).isPresent());
+    }
+
+    private long byShortRuns(Trial trial) throws InterruptedException {
+        boolean shortRunFits = runs.getOrDefault(1L, Optional.empty())
+                .filter(first -> effort(first) <= MOST_FOR_SHORT_RUN)
                 .isPresent();
+        if (!shortRunFits
+                && run(SHORTEST_RUN, trial)
+                        .filter(run -> steadyEffort(run) > MOST_FOR_SHORT_RUN)
+                        .isPresent()) {
+            return RunBudget.FEWEST;
+        }
+        Optional<Run> shortRun = run(SHORT_RUN, trial);
+        long suitable = shortRun.map(this::lengthFor).orElse(usual);
+        if (suitable == usual || suitable > RunBudget.FEW) {
+            return suitable;
+        }
+        long earliest = run(SHORTEST_RUN, trial).map(this::lengthFor).orElse(usual);
+        return Math.max(lengthFor(shortRun.orElseThrow()), Math.min(earliest, RunBudget.FEW));
     }
 
-    /** Empty if it fails, as it does in a program that only has input for the usual numbers. */
-    private Optional<Run> shortRun(Trial trial) throws InterruptedException {
-        if (!triedShortRun) {
-            triedShortRun = true;
+    private Optional<Run> run(long messages, Trial trial) throws InterruptedException {
+        if (!runs.containsKey(messages)) {
             try {
-                shortRun = Optional.of(trial.run(SHORT_RUN));
+                runs.put(messages, Optional.of(trial.run(messages)));
             } catch (LaunchException e) {
                 // the measurement's own runs report any other fault
+                runs.put(messages, Optional.empty());
             }
         }
-        return shortRun;
+        return runs.get(messages);
     }
 
-    /** One-time work falls on only one side of the mark. The agent reads its counters at powers of ten. */
-    private boolean isExpensiveAround(long mark, Run run) {
-        long warmUp = mark / 10;
-        if (!run.beginnings().keySet().containsAll(List.of(warmUp, mark))) {
-            return false;
+    private long lengthFor(Run run) {
+        return RunBudget.length(steadyEffort(run), usual);
+    }
+
+    /** The effort of one message; 0 if it is unknown. */
+    private long steadyEffort(Run run) {
+        if (run.window().isPresent()) {
+            return effortAround(Math.min(RunBudget.below(run.n()), RunBudget.ENOUGH_FOR_LEAKS), run);
         }
-        long atMark = run.beginnings().get(mark).total().instructions();
-        long before = atMark - run.beginnings().get(warmUp).total().instructions();
-        return before > (mark - warmUp) * mostPerMessage
-                && instructions(run) - atMark > (run.n() - mark) * mostPerMessage;
+        return runs.headMap(run.n(), false).descendingMap().values().stream()
+                .flatMap(Optional::stream)
+                .findFirst()
+                .map(smaller -> perMessage(effort(run) - effort(smaller), run.n() - smaller.n()))
+                .orElse(0L);
     }
 
-    private boolean isExpensiveBetween(Run smaller, Run larger) {
-        return instructions(larger) - instructions(smaller) > (larger.n() - smaller.n()) * mostPerMessage;
+    /** One-time work falls on only one side of a mark, so the cheaper side decides. */
+    private static long effortAround(long earliest, Run run) {
+        SortedMap<Long, Tally> later = run.beginnings().tailMap(earliest);
+        long warmUp = Math.max(1, earliest / 10);
+        if (later.isEmpty() || !run.beginnings().containsKey(warmUp)) {
+            return 0;
+        }
+        long mark = later.firstKey();
+        return Math.min(
+                perMessage(effortUpTo(mark, run) - effortUpTo(warmUp, run), mark - warmUp),
+                perMessage(effort(run) - effortUpTo(mark, run), run.n() - mark));
     }
 
-    private static long instructions(Run run) {
-        return run.measured().total().instructions();
+    private static long perMessage(long effort, long messages) {
+        return (effort + messages - 1) / messages;
+    }
+
+    private static long effortUpTo(long message, Run run) {
+        return RunBudget.effort(run.beginnings().get(message).total());
+    }
+
+    private static long effort(Run run) {
+        return RunBudget.effort(run.measured().total());
     }
 }

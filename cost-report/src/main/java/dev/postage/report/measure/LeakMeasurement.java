@@ -44,15 +44,32 @@ record LeakMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan, L
     /** Throws a {@link LaunchException} if a run or its dump fails. */
     Leaks of(Judged judged) throws LaunchException, InterruptedException {
         Cost cost = judged.cost();
-        long smaller = cost.runs().lower().n();
         long messages =
                 cost.figures().messages() / Operations.perDelivery(cost.runs().fingerprint());
-        List<Path> dumps = plan.isService() ? dumpService(smaller, messages) : dumpProgram(smaller, messages);
+        Extrapolation whole = new Extrapolation(cost.figures().steady(), messages);
+        for (long few : plan.isService() ? List.<Long>of() : whole.shorterLengthsForLeaks()) {
+            Leaks scaled = inShortRuns(judged, few, (double) messages / few);
+            if (whole.isMatchedBy(scaled)) {
+                return scaled;
+            }
+        }
+        long smaller = cost.runs().lower().n();
+        return find(judged, plan.isService() ? dumpService(smaller, messages) : dumpProgram(smaller, messages), 1);
+    }
+
+    private Leaks inShortRuns(Judged judged, long messages, double scale) throws InterruptedException {
+        try {
+            return find(judged, dumpProgram(messages, messages), scale);
+        } catch (LaunchException e) {
+            return Leaks.failed(e.getMessage());
+        }
+    }
+
+    private Leaks find(Judged judged, List<Path> dumps, double scale) throws InterruptedException {
         ANALYSIS.acquire();
         try {
-            return withLines(
-                    new LeakFinder(judged, Runtime.getRuntime().maxMemory() / 2).between(dumps.get(0), dumps.get(1)),
-                    cost);
+            LeakFinder finder = new LeakFinder(judged, Runtime.getRuntime().maxMemory() / 2);
+            return withLines(finder.between(dumps.get(0), dumps.get(1), scale), judged.cost());
         } finally {
             ANALYSIS.release();
         }

@@ -13,6 +13,7 @@ import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceMatcher;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodEntries;
 import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
@@ -21,11 +22,12 @@ import dev.postage.report.runs.TimeEstimate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Measures a steady cost again, by source line. With a delivery point that takes one JVM, whose earlier messages are a warm-up.
- * Without one it takes the difference of two.
+ * Without one it takes the difference of two. Expensive messages get an {@link Extrapolation}.
  *
  * @param runs counts by call path
  * @param owners the rules that attribute classes to owners
@@ -50,7 +52,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
     LineCosts of(Cost cost, List<String> classes) throws InterruptedException {
         try {
             SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
-            CallTree withEntries = tree(cost, cost.figures().messages(), classes);
+            CallTree withEntries = tree(cost, cost.figures().messages(), cost.figures().steady(), classes);
             CallTree tree = MethodEntries.removedFrom(withEntries);
             return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
                     .withSources(sources::of)
@@ -92,22 +94,49 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
             if (runs.plan().sizes().smaller().contains(sample.size())) {
                 NotifyingRunner sized =
                         new NotifyingRunner(runs.runner(), runs.plan().atSize(sample.size()), runs.listener());
-                CallTree tree = new LineMeasurement(sized, owners).tree(cost, sample.messages(), classes);
+                CallTree tree = new LineMeasurement(sized, owners).tree(cost, sample.messages(), sample.total(), classes);
                 lines.put(sample.size(), LineCollector.linesOf(MethodEntries.removedFrom(tree)));
             }
         }
         return lines;
     }
 
-    /** @param messages those of the cost, or those of a size that needed only a short run */
-    private CallTree tree(Cost cost, long messages, List<String> classes) throws LaunchException, InterruptedException {
+    /**
+     * @param messages those of the cost, or those of a size that needed only a short run
+     * @param steady what they cost
+     */
+    private CallTree tree(Cost cost, long messages, Counts steady, List<String> classes)
+            throws LaunchException, InterruptedException {
         long deliveries = messages / Operations.perDelivery(cost.runs().fingerprint());
+        Extrapolation whole = new Extrapolation(steady, deliveries);
+        for (long few : whole.shorterLengths()) {
+            Optional<CallTree> scaled = shortTree(few, classes)
+                    .map(tree -> tree.map((method, counts) -> whole.scaled(counts, few)))
+                    .filter(tree -> whole.isMatchedBy(tree.total(), cost.metrics()));
+            if (scaled.isPresent()) {
+                return scaled.get();
+            }
+        }
         long larger =
                 messages == cost.figures().messages() ? cost.runs().upper().n() : 2 * deliveries;
-        return runs.runner().withOneDate(runs.plan(), () -> difference(larger - deliveries, larger, classes));
+        return difference(larger - deliveries, larger, classes);
+    }
+
+    /** Empty if it fails, as it does in a program that only has input for the usual numbers. */
+    private Optional<CallTree> shortTree(long deliveries, List<String> classes) throws InterruptedException {
+        try {
+            return Optional.of(difference(deliveries, 2 * deliveries, classes));
+        } catch (LaunchException e) {
+            return Optional.empty();
+        }
     }
 
     private CallTree difference(long smaller, long larger, List<String> classes)
+            throws LaunchException, InterruptedException {
+        return runs.runner().withOneDate(runs.plan(), () -> between(smaller, larger, classes));
+    }
+
+    private CallTree between(long smaller, long larger, List<String> classes)
             throws LaunchException, InterruptedException {
         if (runs.plan().hasDeliveryPoint()) {
             Run run = runs.runByLine(larger, classes, smaller);

@@ -3,11 +3,30 @@ package dev.postage.report.measure;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Weighs runs by their counts, never by the clock, so that every machine makes the same choices. The unit is an instruction. */
+/**
+ * The rule for the length of every run that nothing else fixes: N is the largest of 1,000, 100, 10 and 2 whose messages fit the budget.
+ * Counts decide, never the clock, so every machine makes the same choice. Effort is measured in instructions.
+ */
 public final class RunBudget {
     /** About so many instructions are counted in the time that a measured JVM needs to start. */
     public static final long JVM_START = 50_000_000;
+
+    /** The effort that N messages may take. Observed: in Jdbi, counting that many instructions by line takes about half a minute. */
+    static final long BUDGET = 500_000_000;
+
+    /** With a smaller N, a leak of one string per message cannot be told from one-time work. */
+    static final long ENOUGH_FOR_LEAKS = 100;
+
+    /** The agent reads its counters at powers of ten, so with a smaller N one JVM cannot check itself. */
+    static final long FEW = 10;
+
+    static final long FEWEST = 2;
+
+    /** A run that takes more than so many budgets is worth avoiding even at the price of another JVM, or of precision. */
+    private static final long FAR_OVER_FACTOR = 10;
 
     /** A sleep passes in real time, in which about so many instructions could be counted. */
     private static final long INSTRUCTIONS_PER_MICROSECOND = 100;
@@ -30,5 +49,46 @@ public final class RunBudget {
         return counts.instructions()
                 + (counts.bytes() + counts.extra(MetricType.BYTES_COPIED.key())) / BYTES_PER_INSTRUCTION
                 + counts.extra(MetricType.WAIT_MICROS.key()) * INSTRUCTIONS_PER_MICROSECOND;
+    }
+
+    /** The N for messages of this effort: {@code most} if that fits, or else a smaller one. */
+    static long length(long effort, long most) {
+        return length(effort, most, BUDGET);
+    }
+
+    /** A benchmark is one of many, so it takes no longer than its JVM's start, unless that leaves fewer than {@link #FEW} operations. */
+    static long lengthOfBenchmark(long effort, long most) {
+        return length(effort, most, JVM_START);
+    }
+
+    private static long length(long effort, long most, long budget) {
+        long length = most;
+        while (length > FEWEST && effort > (length > FEW ? budget : BUDGET) / length) {
+            length = below(length);
+        }
+        return length;
+    }
+
+    /** The lengths below {@code full} that are worth trying in its place, shortest first; none if it fits. */
+    static List<Long> shorterLengths(long effort, long full) {
+        List<Long> lengths = new ArrayList<>();
+        for (long length = full; length > length(effort, full); length = below(length)) {
+            lengths.add(0, below(length));
+        }
+        return lengths;
+    }
+
+    /** The next power of ten below a length, or else {@link #FEWEST}. */
+    static long below(long length) {
+        long power = 1;
+        while (power * 10 < length) {
+            power *= 10;
+        }
+        return Math.max(FEWEST, power);
+    }
+
+    /** Whether so many messages of this effort would take minutes. */
+    static boolean isFarOver(long effort, long messages) {
+        return effort > FAR_OVER_FACTOR * BUDGET / messages;
     }
 }

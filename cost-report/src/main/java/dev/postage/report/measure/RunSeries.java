@@ -68,9 +68,10 @@ public record RunSeries(
         return new RunSeries(deliveries, prove, measurements, oneJvm, confirmed, retained || asked, lines);
     }
 
-    /** The same series with runs of other sizes. */
+    /** The same series with runs of other sizes. One JVM only does for those after which the agent reads its counters. */
     RunSeries at(List<Long> others) {
-        return new RunSeries(others, prove, measurements, oneJvm, confirmed, retained, lines);
+        boolean marked = others.get(others.size() - 2).toString().matches("10+");
+        return new RunSeries(others, prove, measurements, oneJvm && marked, confirmed, retained, lines);
     }
 
     /** The same series with another rule for measuring by source line. */

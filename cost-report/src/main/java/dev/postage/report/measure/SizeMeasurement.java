@@ -29,8 +29,7 @@ import java.util.TreeMap;
  * @param largest the runs that were made at the largest size
  */
 record SizeMeasurement(ScenarioRunner runner, ScenarioPlan plan, RunSet largest, Listener listener) {
-    /** The N of a short run. The agent reads its counters at powers of ten. */
-    private static final long FEW = 10;
+    private static final long FEW = RunBudget.FEW;
 
     /** How many runs it usually adds to a scenario. */
     static int expectedRuns(ScenarioPlan plan) {

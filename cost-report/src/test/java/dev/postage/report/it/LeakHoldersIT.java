@@ -115,7 +115,7 @@ final class LeakHoldersIT {
 
     @Test
     void dumpsWithoutTheAgentHaveTheSameFigures() throws Exception {
-        assertThat(finder(LIMIT, Long.MAX_VALUE).between(earlier, later).holders())
+        assertThat(finder(LIMIT, Long.MAX_VALUE).between(earlier, later, 1).holders())
                 .containsExactlyInAnyOrderElementsOf(holders().stream()
                         .map(holder -> holder.withLines(List.of()))
                         .toList());
@@ -124,7 +124,7 @@ final class LeakHoldersIT {
     @Test
     void namesOnlyTheHoldersOfTheBrokenMetric() throws Exception {
         assertThat(finder("*:retained.direct<=0", Long.MAX_VALUE)
-                        .between(earlier, later)
+                        .between(earlier, later, 1)
                         .holders())
                 .map(LeakHoldersIT::path)
                 .containsExactly("main.buffers");
@@ -136,10 +136,10 @@ final class LeakHoldersIT {
                 folder.resolve("truncated"), Arrays.copyOf(Files.readAllBytes(later), (int) Files.size(later) - 100));
         LeakFinder finder = finder(LIMIT, Long.MAX_VALUE);
 
-        assertThat(finder(LIMIT, 1_000).between(earlier, later).problem().orElseThrow())
+        assertThat(finder(LIMIT, 1_000).between(earlier, later, 1).problem().orElseThrow())
                 .contains("too large", "-Xmx");
-        assertThat(finder.between(earlier, truncated).problem().orElseThrow()).contains("could not be read");
-        assertThat(finder.between(later, later).problem().orElseThrow()).contains("no field accounts for the growth");
+        assertThat(finder.between(earlier, truncated, 1).problem().orElseThrow()).contains("could not be read");
+        assertThat(finder.between(later, later, 1).problem().orElseThrow()).contains("no field accounts for the growth");
     }
 
     private static LeakFinder finder(String limit, long maxDumpBytes) throws LimitException {

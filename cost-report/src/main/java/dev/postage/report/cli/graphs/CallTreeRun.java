@@ -16,7 +16,6 @@ import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.measure.BenchmarkRuns;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.TreeShape;
 import java.io.IOException;
@@ -103,9 +102,8 @@ public record CallTreeRun(
             ScenarioPlan asSaved = saved.map(tree ->
                             BenchmarkCase.following(plan, tree.recorded().messages()))
                     .orElse(plan);
-            long messages = given.isPresent()
-                    ? given.get()
-                    : BenchmarkRuns.length(engine, asSaved, checked(subject.defaultMessages()), progress);
+            saved.ifPresent(tree -> subject.messages().follow(tree.recorded().messages()));
+            long messages = given.isPresent() ? given.get() : checked(subject.messages().choose(engine, asSaved, progress));
             SizedTrees.Meter meter = each -> sideBySide
                     ? engine.treeSideBySide(each, messages, shape, progress)
                     : engine.tree(each, messages, shape, progress);

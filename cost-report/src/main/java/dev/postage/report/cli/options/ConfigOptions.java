@@ -89,7 +89,7 @@ public final class ConfigOptions {
             ScenarioPlan plan =
                     Benchmarks.single(program.plan(arguments.program().get(), console), console::note);
             return GraphSubject.ofProgram(
-                    program.givenMiddle().isPresent() ? BenchmarkCase.asRequested(plan) : plan, program.middle());
+                    program.givenMiddle().isPresent() ? BenchmarkCase.asRequested(plan) : plan, program.messages());
         }
         program.requireNone();
         Configuration configuration = configuration(console, program.example());

@@ -40,7 +40,7 @@ public final class ProgramOptions {
             split = ",",
             description = "The number of messages in each run, as two or more ascending numbers. The first run gives"
                     + " the cold cost; the difference between the last two gives the cost per message."
-                    + " Default: 1,1000,2000; count and upgrade use 1,100,200 if messages are expensive.")
+                    + " Default: 1,1000,2000; fewer if messages are expensive.")
     private List<Long> givenAt = new ArrayList<>();
 
     @Option(

@@ -2,6 +2,7 @@ package dev.postage.report.cli.session;
 
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.config.Configuration;
+import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.document.flame.OwnFrames;
@@ -11,6 +12,7 @@ import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.OwnPackages;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.Engine;
+import dev.postage.report.measure.MessageCount;
 import dev.postage.report.runs.CallTree;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.Optional;
  * What a flame graph or a profile shows: a scenario of the configuration, or a program from the command line.
  *
  * @param plan how it is run
- * @param defaultMessages N unless the user gives one, at least 2
+ * @param messages N unless the user gives one
  * @param timeLimit how long one run may take
  * @param broker present if it needs one
  * @param owners who pays for which class
@@ -28,17 +30,17 @@ import java.util.Optional;
  */
 public record GraphSubject(
         ScenarioPlan plan,
-        long defaultMessages,
+        MessageCount messages,
         Duration timeLimit,
         Optional<Broker> broker,
         Owners owners,
         Baselines baselines) {
 
     /** A program from the command line. */
-    public static GraphSubject ofProgram(ScenarioPlan plan, long defaultMessages) {
+    public static GraphSubject ofProgram(ScenarioPlan plan, MessageCount messages) {
         Baselines baselines = new Baselines(plan.program().directory().resolve("baselines"));
         return new GraphSubject(
-                plan, defaultMessages, Session.PROGRAM_TIME_LIMIT, Optional.empty(), Owners.standard(), baselines);
+                plan, messages, Session.PROGRAM_TIME_LIMIT, Optional.empty(), Owners.standard(), baselines);
     }
 
     /**
@@ -51,7 +53,7 @@ public record GraphSubject(
         ScenarioSelection selection = ScenarioSelection.all(configuration).named(name);
         return new GraphSubject(
                 selection.scenarios().get(0).plan(),
-                configuration.messages(),
+                MessageCount.exactly(Requests.deliveries(configuration.messages())),
                 configuration.timeLimit(),
                 selection.brokerIfNeeded(broker),
                 configuration.owners(),

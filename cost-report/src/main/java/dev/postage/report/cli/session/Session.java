@@ -102,11 +102,11 @@ public record Session(JvmSettings settings, Console console, Cleanup cleanup) im
             throws LaunchException, InterruptedException {
         try (ConsoleProgress progress = progress().showing(preview)) {
             Optional<Report> report = messages.measure(engine, request, progress);
-            if (report.isPresent()) {
-                return report.get();
+            while (report.isEmpty()) {
+                beforeRestart.run();
+                report = messages.measure(engine, request, progress);
             }
-            beforeRestart.run();
-            return messages.measure(engine, request, progress).orElseThrow();
+            return report.get();
         }
     }
 

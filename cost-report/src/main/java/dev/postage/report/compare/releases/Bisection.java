@@ -47,7 +47,7 @@ public record Bisection(ReleaseMeasurements releases, Steps steps) {
      * @throws LaunchException if the first or last release cannot be measured, or if they cost the same
      */
     public Found among(List<String> all, Optional<MetricId> asked) throws LaunchException, InterruptedException {
-        releases.chooseMessages(all.get(0), all.get(all.size() - 1));
+        releases.measureBoth(all.get(0), all.get(all.size() - 1));
         MeasuredRelease lowest = releases.release(all.get(0));
         MeasuredRelease highest = releases.release(all.get(all.size() - 1));
         MetricId metric = asked.orElseGet(() -> MostChanged.between(lowest.cost(), highest.cost()));
@@ -60,6 +60,10 @@ public record Bisection(ReleaseMeasurements releases, Steps steps) {
         while (left.size() > 2) {
             int middle = (left.size() - 1) / 2;
             Optional<MeasuredRelease> here = tried(left.get(middle), metric);
+            if (!releases.isCurrent(lowest)) {
+                // this release is more expensive than both ends, and has lowered the number of messages
+                return among(all, Optional.of(metric));
+            }
             if (here.isEmpty()) {
                 left.remove(middle);
                 continue;

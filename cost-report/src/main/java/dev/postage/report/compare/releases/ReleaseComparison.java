@@ -40,7 +40,8 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
         // report a missing release before spending time on the other one
         releases.jars(before);
         releases.jars(after);
-        releases.chooseMessages(before, after);
+        releases.measureBoth(before, after);
+        releases.meter().messages().fix();
         ThreadScope threads = ThreadScope.choose(
                 releases.release(before),
                 releases.release(after),

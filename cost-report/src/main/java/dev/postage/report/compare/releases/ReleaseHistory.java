@@ -31,7 +31,7 @@ public final class ReleaseHistory {
             try {
                 MeasuredRelease release = releases.release(version);
                 if (before.isPresent() && !releases.isCurrent(before.get())) {
-                    // the number of messages is only lowered once
+                    // this release has changed the number of messages
                     return of(releases, versions);
                 }
                 results.add(compared(before, release));

@@ -92,11 +92,19 @@ public final class ReleaseMeasurements {
         return resolved.get(version);
     }
 
-    /** Measures two releases, and keeps the number of messages that suits both for all further measurements. */
-    void chooseMessages(String first, String last) throws LaunchException, InterruptedException {
-        release(first);
-        release(last);
-        meter.messages().fix();
+    /** Measures two releases, with the number of messages that suits both. */
+    void measureBoth(String first, String last) throws LaunchException, InterruptedException {
+        do {
+            try {
+                // it is the more likely one to lower the number, which would waste the long runs of the other
+                release(last);
+            } catch (LaunchException e) {
+                // a program that fails with both is not broken by the later release
+                release(first);
+                throw e;
+            }
+            release(first);
+        } while (!isCurrent(measured.get(last)));
     }
 
     /** Whether a release was measured with the current number of messages, which an expensive release may have lowered since. */

@@ -60,15 +60,20 @@ public final class LeakFinder {
                 : Stream.empty();
     }
 
-    /** Compares two dumps that are as many messages apart as the steady cost covers. A failure is a result. The holders have no lines yet. */
-    public Leaks between(Path earlier, Path later) throws InterruptedException {
+    /**
+     * Compares two dumps. A failure is a result. The holders have no lines yet.
+     *
+     * @param scale the messages of the steady cost, divided by those between the dumps
+     */
+    public Leaks between(Path earlier, Path later, double scale) throws InterruptedException {
         try {
             long bytes = Math.max(Files.size(earlier), Files.size(later));
             if (bytes > maxDumpBytes) {
                 return Leaks.failed("the heap dump is too large (" + (bytes >> 20) + " MB). " + MORE_MEMORY);
             }
-            return ranked(
-                    new TreeGrowth(HeapWalk.of(earlier.toFile(), types), HeapWalk.of(later.toFile(), types), messages));
+            TreeGrowth trees = new TreeGrowth(
+                    HeapWalk.of(earlier.toFile(), types), HeapWalk.of(later.toFile(), types), Math.round(messages / scale));
+            return ranked(trees, scale);
         } catch (OutOfMemoryError e) {
             return Leaks.failed("the heap dump has too many objects. " + MORE_MEMORY);
         } catch (IOException | RuntimeException e) {
@@ -81,9 +86,9 @@ public final class LeakFinder {
         }
     }
 
-    private Leaks ranked(TreeGrowth trees) {
+    private Leaks ranked(TreeGrowth trees, double scale) {
         Collection<Grown> fields = trees.byField();
-        fields.forEach(grown -> grown.sizes().replaceAll(types::capped));
+        fields.forEach(grown -> grown.sizes().replaceAll((type, size) -> types.capped(type, new Size(Math.round(size.objects() * scale), Math.round(size.bytes() * scale)))));
         // the baseline explains nothing if it broke the limit too
         return largest(fields, baseline).or(() -> largest(fields, Map.of())).orElseGet(this::notFound);
     }
