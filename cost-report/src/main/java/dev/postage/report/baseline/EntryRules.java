@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.Operations;
 import java.util.Set;
 
 /**
@@ -10,8 +11,9 @@ import java.util.Set;
  * @param pricesDirectBuffers whether its estimate of time includes direct buffers
  * @param pricesVirtualThreads whether that estimate tells virtual threads from platform threads
  * @param weighsTime whether a shorter estimate can make up for more instructions
+ * @param allowsSpinning whether it is a benchmark that is judged even if it spins, with room for its erratic counts
  */
-public record EntryRules(boolean pricesDirectBuffers, boolean pricesVirtualThreads, boolean weighsTime) {
+public record EntryRules(boolean pricesDirectBuffers, boolean pricesVirtualThreads, boolean weighsTime, boolean allowsSpinning) {
     /** The digests of the released price tables that have only one kind of thread. */
     private static final Set<String> WITHOUT_VIRTUAL_THREADS = Set.of("d9e9d57a", "4d02e03b");
 
@@ -20,6 +22,8 @@ public record EntryRules(boolean pricesDirectBuffers, boolean pricesVirtualThrea
         return new EntryRules(
                 entry.figures().metrics().stream().anyMatch(metric -> metric.type() == MetricType.BYTES_DIRECT),
                 !WITHOUT_VIRTUAL_THREADS.contains(entry.prices()),
-                entry.defaultLimits().stream().anyMatch(limit -> limit.metric().equals(MetricId.time())));
+                entry.defaultLimits().stream().anyMatch(limit -> limit.metric().equals(MetricId.time())),
+                entry.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
+                        && !entry.fingerprint().entries().containsKey(Operations.SPIN_CHECKED));
     }
 }

@@ -12,6 +12,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.TimeEstimate;
@@ -90,6 +91,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         entries.keySet()
                 .retainAll(Set.of(
                         Fingerprint.PACKAGES,
+                        Operations.SPIN_CHECKED,
                         Observations.DATE,
                         Observations.SOCKET_OPTIONS,
                         Observations.TEST_INPUTS,

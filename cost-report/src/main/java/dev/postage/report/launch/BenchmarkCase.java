@@ -59,9 +59,13 @@ public record BenchmarkCase(ScenarioPlan plan) {
     /** Why the scenario cannot be counted; empty unless it is a group of benchmarks. */
     public static Optional<String> obstacle(ScenarioPlan plan) {
         return of(plan).filter(benchmark -> benchmark.number(GROUP) > 1)
-                .map(benchmark -> "it is a @Group of " + benchmark.number(GROUP)
-                        + " threads, whose work depends on how they interleave, so it cannot be counted."
-                        + " Leave it out with JMH's option -e '" + benchmark.setting(BENCHMARK) + "$'");
+                .map(benchmark -> benchmark.cannotBeCounted("it is a @Group of " + benchmark.number(GROUP)
+                        + " threads, whose work depends on how they interleave"));
+    }
+
+    /** Completes a reason with what follows from it, and what to do. */
+    public String cannotBeCounted(String reason) {
+        return reason + ", so it cannot be counted. Leave it out with JMH's option -e '" + setting(BENCHMARK) + "$'";
     }
 
     /** The benchmark as {@code package.Class#method}. */

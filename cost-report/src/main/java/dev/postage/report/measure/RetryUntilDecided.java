@@ -64,10 +64,14 @@ record RetryUntilDecided(
 
     /** Empty if another run is worthwhile. */
     private Optional<RunSet> result(RunSet all) {
-        if (OutlierFilter.agreed(all) || isConfirmedByBaseline(all) || isClearForServer(all)) {
+        if (OutlierFilter.agreed(all) || isConfirmedByBaseline(all) || isClearForServer(all) || spins(all)) {
             return Optional.of(all);
         }
         return OutlierFilter.of(all).or(() -> Optional.of(all).filter(this::isEnough));
+    }
+
+    private boolean spins(RunSet all) {
+        return Spinning.in(all.made()).isPresent() && !Spinning.isTolerated(judge.apply(all));
     }
 
     /** The JVMs that recorded the baseline take the place of a second one. */

@@ -5,6 +5,7 @@ import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.cost.SizeCosts;
+import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.classpath.ClassFiles;
@@ -46,7 +47,9 @@ record ScenarioMeasurement(
                     ? sizes(execute(strategies.withoutRetries(), made))
                     : SizeCosts.NONE;
             RunStrategy strategy = strategies.withRetries(runs -> judged(List.of(runs), sizes));
-            return judgedWithRetainedMemory(execute(strategy, made), sizes);
+            List<RunSet> measurements = execute(strategy, made);
+            Optional<ScenarioResult> spinning = failureIfSpinning(measurements);
+            return spinning.isPresent() ? spinning.get() : judgedWithRetainedMemory(measurements, sizes);
         } catch (LaunchException e) {
             listener.failed(name, e.lastLines());
             return new Failed(name, e.getMessage());
@@ -55,23 +58,44 @@ record ScenarioMeasurement(
         }
     }
 
-    /** Makes no retries and reports no failure. Empty unless all JVMs agree. */
-    Optional<Judged> resultIfExact() throws InterruptedException {
+    /** Makes no retries and reports no failure that other scenarios could have caused. Otherwise empty unless all JVMs agree. */
+    Optional<ScenarioResult> resultIfExact() throws InterruptedException {
         try {
             Strategies strategies = strategies();
             List<RunSet> measurements = execute(strategies.withoutRetries(), new ArrayList<>());
-            if (strategies.series().oneJvm()) {
-                // interference would neither hit all segments of a run alike, nor repeat a baseline
-                return Optional.of(judgedWithRetainedMemory(measurements, sizes(measurements)))
-                        .filter(judged -> judged.cost().repeatable() || judged.repeatsBaseline());
-            }
-            return strategies.checksItself() && !OutlierFilter.agreed(measurements.get(0))
-                    ? Optional.empty()
-                    : Optional.of(judgedWithRetainedMemory(measurements, sizes(measurements)))
-                            .filter(judged -> judged.cost().exact());
+            Optional<ScenarioResult> spinning = failureIfSpinning(measurements);
+            return spinning.isPresent()
+                    ? spinning
+                    : ifExact(strategies, measurements).map(ScenarioResult.class::cast);
         } catch (LaunchException | RunException e) {
             return Optional.empty();
         }
+    }
+
+    private Optional<Judged> ifExact(Strategies strategies, List<RunSet> measurements)
+            throws LaunchException, RunException, InterruptedException {
+        if (strategies.series().oneJvm()) {
+            // interference would neither hit all segments of a run alike, nor repeat a baseline
+            return Optional.of(judgedWithRetainedMemory(measurements, sizes(measurements)))
+                    .filter(judged -> judged.cost().repeatable() || judged.repeatsBaseline());
+        }
+        return strategies.checksItself() && !OutlierFilter.agreed(measurements.get(0))
+                ? Optional.empty()
+                : Optional.of(judgedWithRetainedMemory(measurements, sizes(measurements)))
+                        .filter(judged -> judged.cost().exact());
+    }
+
+    private Optional<ScenarioResult> failureIfSpinning(List<RunSet> measurements) {
+        Optional<String> reason = Spinning.in(measurements.stream()
+                        .flatMap(runs -> runs.made().stream())
+                        .toList())
+                .map(Spinning::reason);
+        String name = planned.scenario().name();
+        if (reason.isPresent() && Spinning.isTolerated(judged(measurements, SizeCosts.NONE))) {
+            listener.warning(name + " has unreliable counts, because " + reason.get());
+            return Optional.empty();
+        }
+        return reason.map(why -> new Failed(name, new BenchmarkCase(planned.plan()).cannotBeCounted(why)));
     }
 
     private Strategies strategies() throws LaunchException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.baseline.EntryRules;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Cost;
@@ -7,7 +8,6 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.runs.Operations;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,13 +28,13 @@ final class ChanceGrowth {
 
     private ChanceGrowth() {}
 
-    /** Waives a benchmark's default limit on a count that was erratic in the baseline, unless the growth is far beyond that variation. */
+    /** Waives a benchmark's default limit on a count that was erratic in an older baseline, unless the growth is far beyond that variation. */
     static LimitCheck waivedIfErratic(LimitCheck check, Recorded before, Cost cost) {
         MetricId limited = check.limit().measure().id();
         // the estimate follows the instructions, and the other built-in metrics allow for their own spread
         Measure measure = Measure.steady(limited.type().isTime() ? Metric.INSTRUCTIONS : limited);
         long width = before.spread().width(measure.id());
-        boolean erratic = before.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
+        boolean erratic = EntryRules.of(before).allowsSpinning()
                 && !measure.id().type().isBuiltIn()
                 && width > before.figures().amount(measure).difference() / ERRATIC_DIVISOR
                 && cost.lowest(measure).difference() <= before.highest(measure).difference() + ERRATIC_SPREADS * width;

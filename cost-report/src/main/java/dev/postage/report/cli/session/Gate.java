@@ -33,7 +33,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * What {@code count} and {@code check} share: measures under the conditions of the baseline, checks the limits, and writes
@@ -135,7 +137,11 @@ public record Gate(
             // the scenarios that are done are written like a complete report, and the signal decides the exit code
             return writer.write(e.report());
         }
-        return writer.write(report, timed ? timings(engine, request, report) : List.of());
+        Set<String> benchmarks = request.scenarios().stream()
+                .filter(each -> BenchmarkCase.isOne(each.plan()))
+                .map(each -> each.scenario().name())
+                .collect(Collectors.toSet());
+        return writer.write(report, timed ? timings(engine, request, report) : List.of(), benchmarks);
     }
 
     /** Each service is counted by itself, and an early table must have all rows. */

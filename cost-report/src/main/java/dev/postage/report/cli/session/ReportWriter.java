@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Writes the report of a measurement, and saves its costs as a baseline if the user asked for that.
@@ -65,15 +66,16 @@ public record ReportWriter(
      * @throws IOException if a file cannot be written; its old content is then unchanged
      */
     public WrittenReport write(Report report) throws IOException {
-        return write(report, List.of());
+        return write(report, List.of(), Set.of());
     }
 
     /**
      * The same with timings, which the baseline does not get.
      *
+     * @param benchmarks the scenarios that the baseline can do without if they cannot be counted
      * @throws IOException if a file cannot be written; its old content is then unchanged
      */
-    public WrittenReport write(Report report, List<Timing> timings) throws IOException {
+    public WrittenReport write(Report report, List<Timing> timings, Set<String> benchmarks) throws IOException {
         ReportDocument result = ReportDocument.of(silenced(report)).withTimings(timings);
         ReportDocument document =
                 baseline.isPresent() || report.judged().stream().anyMatch(ScenarioBooks::keepsOldVerdict)
@@ -93,7 +95,7 @@ public record ReportWriter(
         table.flush();
         writer.writeFiles(document);
         if (baseline.isPresent()) {
-            save(report, baseline.get());
+            save(report, baseline.get(), benchmarks);
         }
         return new WrittenReport(report, document);
     }
@@ -106,21 +108,30 @@ public record ReportWriter(
         return new Report(results, report.ratchet());
     }
 
-    private void save(Report report, String name) throws IOException {
+    private void save(Report report, String name, Set<String> benchmarks) throws IOException {
         Console console = writer.console();
         List<Cost> costs = report.judged().stream()
                 .filter(ReportWriter::canBeBaseline)
                 .map(Judged::cost)
                 .toList();
-        if (costs.size() < report.results().size()) {
+        List<String> missing = report.results().stream()
+                .filter(result -> !(result instanceof Judged judged && canBeBaseline(judged)))
+                .map(ScenarioResult::scenario)
+                .toList();
+        if (costs.isEmpty() || !benchmarks.containsAll(missing)) {
             console.note("baseline '" + name
                     + "' was not saved, because a scenario failed, is not exact or was only partly counted: see above");
             return;
         }
-        Path file = baselines.write(BaselineFile.of(name, costs).keeping(baselines.read(name)));
+        BaselineFile earlier = baselines.read(name);
+        Path file = baselines.write(BaselineFile.of(name, costs).keeping(earlier));
         console.err()
                 .println("Saved baseline '" + name + "' in "
                         + console.directory().relativize(file.toAbsolutePath()));
+        for (String benchmark : missing) {
+            console.note(benchmark + " was not saved"
+                    + (earlier.scenarios().containsKey(benchmark) ? ", and keeps its earlier entry" : "") + ": see above");
+        }
     }
 
     /** Whether the cost can serve as a baseline: it is reproducible and complete. */

@@ -6,6 +6,7 @@ import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.RunSeries;
+import dev.postage.report.measure.Spinning;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.ScenarioResult;
@@ -28,7 +29,7 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
             Pattern.compile("(UnsupportedClassVersion|StackOverflow|OutOfMemory)Error|but counted");
 
     /**
-     * Measures both sides, and ends with the later one. A case that is broken on both sides only gets a note.
+     * Measures both sides, and ends with the later one. A case that is broken or spins on both sides only gets a note.
      *
      * @param packages the packages whose lines are charged; empty for the program's own
      * @param table receives the costs of changed methods, if the sides are commits
@@ -63,6 +64,15 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
 
     private boolean isReported(ScenarioResult result, Map<String, ScenarioResult> earlier) {
         String name = result.scenario();
+        boolean spun = Spinning.isReasonFor(earlier.get(name));
+        if (Spinning.isReasonFor(result) && (spun || !earlier.containsKey(name))) {
+            notes.add(name + " was not checked: it spins while it waits for another thread.");
+            return false;
+        }
+        if (spun) {
+            notes.add(name + " was not checked: with " + before.name() + " it spins while it waits for another thread.");
+            return true;
+        }
         if (earlier.get(name) instanceof Failed old) {
             if (result instanceof Failed failed
                     && WRONG_JVM.matcher(failed.reason()).find()) {

@@ -92,7 +92,10 @@ final class RunConditions {
                     patterns(plan.inside().stream()) + (plan.follows() ? " and the tasks they hand over" : ""));
         }
         BenchmarkCase.of(plan)
-                .ifPresent(benchmark -> entries.put(Operations.PER_DELIVERY, Long.toString(benchmark.operations())));
+                .ifPresent(benchmark -> {
+            entries.put(Operations.PER_DELIVERY, Long.toString(benchmark.operations()));
+            entries.put(Operations.SPIN_CHECKED, "true");
+        });
         if (plan.clock() == Clock.WORK) {
             entries.put(
                     Fingerprint.CLOCK,

@@ -1,0 +1,151 @@
+package dev.postage.report.measure;
+
+import dev.postage.report.baseline.Baseline;
+import dev.postage.report.baseline.EntryRules;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.Operations;
+import dev.postage.report.runs.Run;
+import dev.postage.report.runs.Tally;
+import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.verdict.Failed;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.ScenarioResult;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Recognises a benchmark that spins while it waits for another thread. The scheduler decides how often its loop runs, so the same
+ * operations take very different numbers of instructions in each JVM, whereas seeded random numbers repeat. The JDK only spins briefly
+ * before it blocks, so the loop is in other code. The first operation is left out, because it may wait for a thread to start.
+ */
+public final class Spinning {
+    private static final String REASON = "it spins while it waits for another thread";
+
+    /** What a branch that depends on another thread may add to a method, for each operation. */
+    private static final long INSTRUCTIONS_PER_RACE = 20;
+
+    /** The same for the way into and out of a blocking call, which a quick answer makes unnecessary. */
+    private static final long INSTRUCTIONS_PER_BLOCKING_CALL = 100;
+
+    /** Less variation than this fraction of the cost leaves the default limits enough room. */
+    private static final int HARMLESS_DIVISOR = 100;
+
+    /** Code that yields less often only does so when it meets contention. */
+    private static final int OPERATIONS_PER_YIELD = 2;
+
+    private static final Pattern BLOCKING = Pattern.compile(".*#(park|wait|sleep)\\w*|sun\\.nio\\.ch\\..*");
+    private static final Pattern YIELDING = Pattern.compile("java\\.lang\\.Thread#yield0?");
+
+    private Spinning() {}
+
+    /** Whether a benchmark has no cost because it spins. */
+    public static boolean isReasonFor(ScenarioResult result) {
+        return result instanceof Failed failed && failed.reason().startsWith(REASON);
+    }
+
+    static String reason(MethodKey loop) {
+        return REASON + ", in " + loop.qualifiedName();
+    }
+
+    /** Whether a benchmark is judged even if it spins: the user expects it to vary, or its baseline allows for that. */
+    static boolean isTolerated(Judged judged) {
+        return judged.cost().scenario().expectation() == Expectation.VARIES
+                || judged.baseline()
+                        .flatMap(Baseline::entry)
+                        .filter(entry -> EntryRules.of(entry).allowsSpinning())
+                        .isPresent();
+    }
+
+    /** The method that spins in these runs of one scenario; empty unless that is a benchmark. */
+    static Optional<MethodKey> in(List<Run> runs) {
+        List<Run> suspects = runs.stream().filter(Spinning::isSuspect).toList();
+        Optional<MethodKey> found = Optional.empty();
+        for (int i = 0; i < suspects.size() && found.isEmpty(); i++) {
+            Run run = suspects.get(i);
+            found = suspects.subList(0, i).stream()
+                    .flatMap(other -> varying(run, other).stream())
+                    .findFirst()
+                    .or(() -> yielding(run));
+        }
+        return found;
+    }
+
+    /** Only the benchmark's own thread has counts, but every thread that ran any code is listed. */
+    private static boolean isSuspect(Run run) {
+        return run.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
+                && run.beginnings().containsKey(1L)
+                && run.threads().keySet().stream()
+                                .filter(name -> !ThreadFilter.isService(name))
+                                .count()
+                        > 1;
+    }
+
+    /** If both threads share a processor, a loop that yields runs once for each answer, and looks steady until they don't. */
+    private static Optional<MethodKey> yielding(Run run) {
+        Map<MethodKey, Long> yields = new TreeMap<>();
+        run.measured()
+                .minus(run.beginnings().get(1L))
+                .methods()
+                .forEach((method, counts) -> yields.put(method, nativeCalls(counts, YIELDING)));
+        return largestOutsideJdk(yields, calls -> calls * OPERATIONS_PER_YIELD >= run.n());
+    }
+
+    /** Compares two JVMs between each two operations after which both read their counters. */
+    private static Optional<MethodKey> varying(Run one, Run other) {
+        SortedMap<Long, Tally> ones = readings(one);
+        SortedMap<Long, Tally> others = readings(other);
+        ones.keySet().retainAll(others.keySet());
+        List<Long> marks = List.copyOf(ones.keySet());
+        Map<MethodKey, Long> distances = new TreeMap<>();
+        long allowed = INSTRUCTIONS_PER_RACE * ones.lastKey() * Operations.perDelivery(one.fingerprint());
+        long distance = 0;
+        long cost = 0;
+        for (int i = 1; i < marks.size(); i++) {
+            Tally first = ones.get(marks.get(i)).minus(ones.get(marks.get(i - 1)));
+            Tally second = others.get(marks.get(i)).minus(others.get(marks.get(i - 1)));
+            Tally difference = first.minus(second);
+            difference
+                    .methods()
+                    .forEach((method, counts) -> distances.merge(method, Math.abs(counts.instructions()), Long::sum));
+            allowed += INSTRUCTIONS_PER_BLOCKING_CALL * nativeCalls(first.total().plus(second.total()), BLOCKING);
+            distance += Math.abs(difference.total().instructions());
+            cost += first.total().instructions();
+        }
+        long most = allowed;
+        return distance > cost / HARMLESS_DIVISOR
+                ? largestOutsideJdk(distances, instructions -> instructions > most)
+                : Optional.empty();
+    }
+
+    private static SortedMap<Long, Tally> readings(Run run) {
+        SortedMap<Long, Tally> readings = new TreeMap<>(run.beginnings());
+        readings.put(run.n(), run.measured());
+        return readings;
+    }
+
+    private static long nativeCalls(Counts counts, Pattern methods) {
+        return Items.of(counts, MetricType.NATIVE_CALLS.key()).entrySet().stream()
+                .filter(calls -> methods.matcher(calls.getKey()).matches())
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
+    private static Optional<MethodKey> largestOutsideJdk(Map<MethodKey, Long> amounts, Predicate<Long> isEnough) {
+        Owners owners = Owners.standard();
+        return amounts.entrySet().stream()
+                .filter(amount -> isEnough.test(amount.getValue())
+                        && !owners.ownerOf(amount.getKey().className()).equals(Owners.JDK))
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey);
+    }
+}
