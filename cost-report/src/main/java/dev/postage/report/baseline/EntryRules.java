@@ -13,7 +13,8 @@ import java.util.Set;
  * @param weighsTime whether a shorter estimate can make up for more instructions
  * @param allowsSpinning whether it is a benchmark that is judged even if it spins, with room for its erratic counts
  */
-public record EntryRules(boolean pricesDirectBuffers, boolean pricesVirtualThreads, boolean weighsTime, boolean allowsSpinning) {
+public record EntryRules(
+        boolean pricesDirectBuffers, boolean pricesVirtualThreads, boolean weighsTime, boolean allowsSpinning) {
     /** The digests of the released price tables that have only one kind of thread. */
     private static final Set<String> WITHOUT_VIRTUAL_THREADS = Set.of("d9e9d57a", "4d02e03b");
 

@@ -6,6 +6,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.SourceNames;
@@ -47,7 +48,8 @@ final class PackageSummary {
             Observations.SOCKET_OPTIONS,
             Observations.AWAITED_ANSWERS,
             Observations.TEST_INPUTS,
-            Observations.TEST_SHARED);
+            Observations.TEST_SHARED,
+            Operations.SPIN_CHECKED);
 
     private static final Owners STANDARD_OWNERS = Owners.standard();
 

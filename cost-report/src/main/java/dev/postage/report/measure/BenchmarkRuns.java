@@ -73,7 +73,8 @@ final class BenchmarkRuns {
     /** The first operation also loads classes, so the second decides. Work that is not counted may be slow: the set-up of a batch, and tasks for other threads. */
     private static long lengthAfter(Run trial, BenchmarkCase benchmark) {
         boolean handsOver = trial.handovers().values().stream().anyMatch(work -> work.tasks() > 0);
-        Counts second = trial.measured().total().minus(trial.beginnings().get(1L).total());
+        Counts second =
+                trial.measured().total().minus(trial.beginnings().get(1L).total());
         return RunBudget.lengthOfBenchmark(
                 RunBudget.effort(second), benchmark.runsInBatches() || handsOver ? RunBudget.FEW : MOST);
     }

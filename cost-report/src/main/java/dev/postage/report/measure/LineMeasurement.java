@@ -52,7 +52,8 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
     LineCosts of(Cost cost, List<String> classes) throws InterruptedException {
         try {
             SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
-            CallTree withEntries = tree(cost, cost.figures().messages(), cost.figures().steady(), classes);
+            CallTree withEntries =
+                    tree(cost, cost.figures().messages(), cost.figures().steady(), classes);
             CallTree tree = MethodEntries.removedFrom(withEntries);
             return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
                     .withSources(sources::of)
@@ -94,7 +95,8 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
             if (runs.plan().sizes().smaller().contains(sample.size())) {
                 NotifyingRunner sized =
                         new NotifyingRunner(runs.runner(), runs.plan().atSize(sample.size()), runs.listener());
-                CallTree tree = new LineMeasurement(sized, owners).tree(cost, sample.messages(), sample.total(), classes);
+                CallTree tree =
+                        new LineMeasurement(sized, owners).tree(cost, sample.messages(), sample.total(), classes);
                 lines.put(sample.size(), LineCollector.linesOf(MethodEntries.removedFrom(tree)));
             }
         }

@@ -117,7 +117,8 @@ public final class Spinning {
             difference
                     .methods()
                     .forEach((method, counts) -> distances.merge(method, Math.abs(counts.instructions()), Long::sum));
-            allowed += INSTRUCTIONS_PER_BLOCKING_CALL * nativeCalls(first.total().plus(second.total()), BLOCKING);
+            allowed +=
+                    INSTRUCTIONS_PER_BLOCKING_CALL * nativeCalls(first.total().plus(second.total()), BLOCKING);
             distance += Math.abs(difference.total().instructions());
             cost += first.total().instructions();
         }

@@ -8,7 +8,14 @@ import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Owners;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Items;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.Operations;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,19 +35,37 @@ final class ChanceGrowth {
 
     private ChanceGrowth() {}
 
-    /** Waives a benchmark's default limit on a count that was erratic in an older baseline, unless the growth is far beyond that variation. */
+    /**
+     * Waives a benchmark's default limit on a count that was erratic in the baseline, unless the growth is far beyond that variation.
+     * Older baselines allow that for any benchmark, and newer ones only for the JDK's work in blocking.
+     */
     static LimitCheck waivedIfErratic(LimitCheck check, Recorded before, Cost cost) {
         MetricId limited = check.limit().measure().id();
         // the estimate follows the instructions, and the other built-in metrics allow for their own spread
         Measure measure = Measure.steady(limited.type().isTime() ? Metric.INSTRUCTIONS : limited);
         long width = before.spread().width(measure.id());
-        boolean erratic = EntryRules.of(before).allowsSpinning()
+        boolean erratic = (EntryRules.of(before).allowsSpinning() || onlyBlocksMore(before, cost))
                 && !measure.id().type().isBuiltIn()
                 && width > before.figures().amount(measure).difference() / ERRATIC_DIVISOR
                 && cost.lowest(measure).difference() <= before.highest(measure).difference() + ERRATIC_SPREADS * width;
         return erratic && check.isDefault() && (check.outcome() == LimitCheck.Outcome.BROKEN || check.undecided())
                 ? Waiver.ERRATIC.applyTo(check, limited.displayName())
                 : check;
+    }
+
+    /** Whether a benchmark parks, and its code outside the JDK does no more than before. Timing decides how often an answer is late. */
+    private static boolean onlyBlocksMore(Recorded before, Cost cost) {
+        return before.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
+                && Items.of(cost.runs().steady().total(), MetricType.NATIVE_CALLS.key())
+                        .containsKey("jdk.internal.misc.Unsafe#park")
+                && outsideJdk(cost.methods()) <= outsideJdk(before.methods());
+    }
+
+    private static long outsideJdk(Map<MethodKey, Counts> methods) {
+        return Owners.standard().split(methods).entrySet().stream()
+                .filter(owner -> !owner.getKey().equals(Owners.JDK))
+                .mapToLong(owner -> owner.getValue().instructions())
+                .sum();
     }
 
     /** Like {@link #waived}, if the baseline has recorded work on other threads. Earlier releases recorded none, so their verdicts stand. */

@@ -133,6 +133,33 @@ final class BenchmarksIT {
     }
 
     @Test
+    void savesTheOthersIfABenchmarkSpinsOrBreaks() throws Exception {
+        JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
+        String members = """
+                final java.util.concurrent.Semaphore asked = new java.util.concurrent.Semaphore(0);
+                volatile boolean answered;
+                @Setup public void start() { new Thread(() -> { while (true) { asked.acquireUninterruptibly(); answered = true; } }).start(); }
+                @Benchmark public void asks() { %s }
+                @Benchmark public void breaks() { %s }
+                @Benchmark public Object works() { return new int[4]; }
+                """;
+        String spin = "answered = false; asked.release(); do Thread.yield(); while (!answered);";
+        String save = "count --at 1,10,20 --no-lines --save-baseline main";
+        project.compile(members.formatted("", "throw new IllegalStateException();"), "");
+        assertThat(project.run(save).ends(1).err()).contains("Saved baseline", "shop.Bench#breaks was not saved: see");
+
+        project.compile(members.formatted(spin, ""), "");
+        project.run("count --at 1,10,20 --baseline main", "breaks").ends(1);
+        CommandLineRun run = project.run(save, "asks|works").ends(1);
+
+        assertThat(run.out()).contains("shop.Bench#asks: it spins while it waits for another thread");
+        assertThat(run.err()).contains("shop.Bench#asks was not saved, and keeps its earlier entry");
+        assertThat(new Baselines(folder.resolve("baselines")).read("main").scenarios())
+                .containsOnlyKeys("shop.Bench#asks", "shop.Bench#works");
+        project.run("count --at 1,10,20 --baseline main", "asks").ends(1);
+    }
+
+    @Test
     void keepsTheNumberOfOperationsOfTheBaseline() throws Exception {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
         String spins =

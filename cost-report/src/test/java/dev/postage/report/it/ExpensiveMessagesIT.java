@@ -80,6 +80,16 @@ final class ExpensiveMessagesIT {
     }
 
     @Test
+    void explainsAFixedLengthFromAShorterRun() throws Exception {
+        Files.writeString(folder.resolve("version"), "2.2");
+
+        assertThat(run("count --at 1,400,800 --limit *:objects<=0", "", Map.of())
+                        .ends(3)
+                        .out())
+                .contains("Sum.add(Sum.java:7) allocates Object[]: 1 object");
+    }
+
+    @Test
     void lowersBothSidesIfOnlyTheNewOneIsExpensive() throws Exception {
         CommandLineRun run = upgrade("org.yaml:snakeyaml 2.1 2.2", "").ends(3);
 

@@ -138,8 +138,10 @@ final class LeakHoldersIT {
 
         assertThat(finder(LIMIT, 1_000).between(earlier, later, 1).problem().orElseThrow())
                 .contains("too large", "-Xmx");
-        assertThat(finder.between(earlier, truncated, 1).problem().orElseThrow()).contains("could not be read");
-        assertThat(finder.between(later, later, 1).problem().orElseThrow()).contains("no field accounts for the growth");
+        assertThat(finder.between(earlier, truncated, 1).problem().orElseThrow())
+                .contains("could not be read");
+        assertThat(finder.between(later, later, 1).problem().orElseThrow())
+                .contains("no field accounts for the growth");
     }
 
     private static LeakFinder finder(String limit, long maxDumpBytes) throws LimitException {

@@ -16,6 +16,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExpensiveMessageCheckTest {
@@ -26,23 +27,51 @@ final class ExpensiveMessageCheckTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void addsNoRunForCheapMessages(boolean deliveryPoint) throws Exception {
-        assertThat(ends(deliveryPoint, message -> message == 1 ? 40_000_000 : 500_000))
-                .isFalse();
+        assertThat(length(deliveryPoint, message -> message == 1 ? 4_000_000 : 500_000))
+                .isEqualTo(1_000);
         assertThat(started).containsExactly(1L, 1_000L, 2_000L);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void endsBeforeTheLargestRun(boolean deliveryPoint) throws Exception {
-        assertThat(ends(deliveryPoint, message -> 500_001)).isTrue();
+        assertThat(length(deliveryPoint, message -> 500_001)).isEqualTo(100);
         assertThat(started).containsExactly(1L, 1_000L, 20L);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void makesNoLongRunOfVeryExpensiveMessages(boolean deliveryPoint) throws Exception {
-        assertThat(ends(deliveryPoint, message -> 60_000_000)).isTrue();
-        assertThat(started).containsExactly(1L, 20L);
+        assertThat(length(deliveryPoint, message -> 30_000_000)).isEqualTo(10);
+        assertThat(started).containsExactly(1L, 20L, 4L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void runsAtMostFourMessagesOfABillionInstructions(boolean deliveryPoint) throws Exception {
+        assertThat(length(deliveryPoint, message -> 1_000_000_000)).isEqualTo(2);
+        assertThat(started).containsExactly(1L, 4L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void keepsTheMessagesThatShowACostFromTheFifthOn(boolean deliveryPoint) throws Exception {
+        assertThat(length(deliveryPoint, message -> message == 1 || message > 4 ? 1_000_000_000 : 100))
+                .isEqualTo(10);
+    }
+
+    @Test
+    void ignoresAWarmUpOfSeveralMessages() throws Exception {
+        assertThat(length(true, message -> message <= 8 ? 60_000_000 : 100)).isEqualTo(1_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 100, 1000, 1", "false, 100, 1000, 1", "true, 1000000, 100, 2", "false, 1000000000, 2, 2"})
+    void choosesBeforeAnyOtherRun(boolean deliveryPoint, long instructions, long length, int runs) throws Exception {
+        assertThat(new ExpensiveMessageCheck(1_000, true)
+                        .lengthAfter(List.of(), n -> run(n, deliveryPoint, message -> instructions)))
+                .isEqualTo(length);
+        assertThat(started).startsWith(4L).hasSize(runs);
     }
 
     @ParameterizedTest
@@ -50,37 +79,38 @@ final class ExpensiveMessageCheckTest {
     void ignoresTheStartupAndTheFirstMessage(boolean deliveryPoint) throws Exception {
         startup = 5_000_000_000L;
 
-        assertThat(ends(deliveryPoint, message -> message == 1 ? startup : 100)).isFalse();
+        assertThat(length(deliveryPoint, message -> message == 1 ? startup : 100))
+                .isEqualTo(1_000);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {2, 15, 50, 500})
     void ignoresOneTimeWorkInALaterMessage(long slow) throws Exception {
-        assertThat(ends(true, message -> message == 1 || message == slow ? 5_000_000_000L : 100))
-                .isFalse();
+        assertThat(length(true, message -> message == 1 || message == slow ? 5_000_000_000L : 100))
+                .isEqualTo(1_000);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void keepsTheMessagesThatShowALateCost(boolean deliveryPoint) throws Exception {
-        assertThat(ends(deliveryPoint, message -> message > 256 ? 9_000_000 : 100))
-                .isFalse();
+        assertThat(length(deliveryPoint, message -> message > 256 ? 9_000_000 : 100))
+                .isEqualTo(1_000);
     }
 
     @Test
     void endsIfAGrowingCostIsSoonExpensive() throws Exception {
-        assertThat(ends(true, message -> 20_000 * message)).isTrue();
+        assertThat(length(true, message -> 20_000 * message)).isEqualTo(100);
     }
 
     @Test
     void keepsTheOnlyNumbersThatAProgramAccepts() throws Exception {
         acceptsAnyNumber = false;
 
-        assertThat(ends(true, message -> 60_000_000)).isFalse();
+        assertThat(length(true, message -> 60_000_000)).isEqualTo(1_000);
         assertThat(started).containsExactly(1L, 20L, 1_000L, 2_000L);
     }
 
-    private boolean ends(boolean deliveryPoint, LongUnaryOperator instructions) throws InterruptedException {
+    private long length(boolean deliveryPoint, LongUnaryOperator instructions) throws InterruptedException {
         ExpensiveMessageCheck check = new ExpensiveMessageCheck(1_000, false);
         RunCheck.Trial runs = n -> run(n, deliveryPoint, instructions);
         List<Run> made = new ArrayList<>();
@@ -90,9 +120,9 @@ final class ExpensiveMessageCheckTest {
                 made.add(runs.run(n));
             }
         } catch (LaunchException e) {
-            assertThat(check.ended()).isTrue();
+            assertThat(check.length()).isLessThan(1_000);
         }
-        return check.ended();
+        return check.length();
     }
 
     private Run run(long n, boolean deliveryPoint, LongUnaryOperator instructions) throws LaunchException {
@@ -115,9 +145,12 @@ final class ExpensiveMessageCheckTest {
         SampleProgram program =
                 new SampleProgram().method("Main", "message", "()V", new long[] {startup, 0, 0}, new long[] {1, 0, 0});
         List<Snapshot> snapshots = new ArrayList<>(List.of(program.snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), 0)));
-        for (long mark = 1; mark < n; mark *= 10) {
-            snapshots.add(program.snapshot(new Mark(Mark.Kind.DELIVERY_END, mark), upTo.applyAsLong(mark)));
-        }
+        LongStream.of(1, 10, 100, 1_000, n / 4, n / 2 - 1, n - (n + 3) / 4, n - 1)
+                .filter(mark -> mark > 0 && mark < n)
+                .sorted()
+                .distinct()
+                .forEach(mark -> snapshots.add(
+                        program.snapshot(new Mark(Mark.Kind.DELIVERY_END, mark), upTo.applyAsLong(mark))));
         snapshots.add(program.snapshot(new Mark(Mark.Kind.LAST_END, n), upTo.applyAsLong(n)));
         snapshots.add(program.snapshot(new Mark(Mark.Kind.EXIT, 0), upTo.applyAsLong(n)));
         return program.raw(n, snapshots);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** A benchmark that spins until another thread answers runs as many instructions as the machine's load decides. */
+/** A benchmark that spins until another thread answers runs as many instructions as the machine's load decides. Older baselines allow for that. */
 final class ErraticBenchmarkTest {
     private static Cost benchmark(long objects, long... instructions) throws RunException {
         return cost(
@@ -36,6 +36,22 @@ final class ErraticBenchmarkTest {
         assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), false)), false))
                 .contains("The default limit on instructions is waived")
                 .endsWith("1 scenario: 1 notice (exit code 0)\n");
+    }
+
+    @Test
+    void aNewerBaselineHasNoSuchAllowance() throws Exception {
+        Cost saved = cost(
+                Scenario.of("spins", Expectation.OPEN),
+                LongStream.of(80_000, 150_000, 370_000)
+                        .mapToObj(each -> consumer(each, 1, 16)
+                                .fingerprint(Operations.PER_DELIVERY, "1")
+                                .fingerprint(Operations.SPIN_CHECKED, "true"))
+                        .toArray(SampleProgram[]::new));
+
+        assertThat(judge(List.of(), saved)
+                        .judge(benchmark(1, 750_000, 800_000), List.of())
+                        .verdict())
+                .isInstanceOf(Verdict.Breach.class);
     }
 
     @Test

@@ -103,7 +103,8 @@ public record CallTreeRun(
                             BenchmarkCase.following(plan, tree.recorded().messages()))
                     .orElse(plan);
             saved.ifPresent(tree -> subject.messages().follow(tree.recorded().messages()));
-            long messages = given.isPresent() ? given.get() : checked(subject.messages().choose(engine, asSaved, progress));
+            long messages =
+                    given.isPresent() ? given.get() : checked(subject.messages().choose(engine, asSaved, progress));
             SizedTrees.Meter meter = each -> sideBySide
                     ? engine.treeSideBySide(each, messages, shape, progress)
                     : engine.tree(each, messages, shape, progress);

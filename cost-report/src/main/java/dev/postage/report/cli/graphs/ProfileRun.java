@@ -51,7 +51,8 @@ public record ProfileRun(ProfiledEvent event, Duration time, boolean flightRecor
         Optional<ExactCost> exact = Optional.empty();
         if (countsToo) {
             try (ConsoleProgress progress = session.progress()) {
-                exact = Optional.of(engine.exactCost(plan, subject.messages().choose(engine, plan, progress), progress));
+                exact = Optional.of(
+                        engine.exactCost(plan, subject.messages().choose(engine, plan, progress), progress));
             }
         }
         ProfileReport report =

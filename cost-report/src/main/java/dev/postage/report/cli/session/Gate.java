@@ -86,7 +86,8 @@ public record Gate(
     private void constrain(MessageCount messages, String scenario) throws IOException {
         baseline.flatMap(file -> file.scenario(scenario).entry())
                 .ifPresent(saved -> messages.follow(saved.figures().messages()));
-        writer.replaced(scenario).ifPresent(saved -> messages.keepFor(saved.figures().messages()));
+        writer.replaced(scenario)
+                .ifPresent(saved -> messages.keepFor(saved.figures().messages()));
         messages.fixFor(limits);
         if (prove) {
             messages.fix();

@@ -130,7 +130,8 @@ public record ReportWriter(
                         + console.directory().relativize(file.toAbsolutePath()));
         for (String benchmark : missing) {
             console.note(benchmark + " was not saved"
-                    + (earlier.scenarios().containsKey(benchmark) ? ", and keeps its earlier entry" : "") + ": see above");
+                    + (earlier.scenarios().containsKey(benchmark) ? ", and keeps its earlier entry" : "")
+                    + ": see above");
         }
     }
 

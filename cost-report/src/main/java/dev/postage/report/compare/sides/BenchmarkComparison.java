@@ -70,7 +70,8 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
             return false;
         }
         if (spun) {
-            notes.add(name + " was not checked: with " + before.name() + " it spins while it waits for another thread.");
+            notes.add(
+                    name + " was not checked: with " + before.name() + " it spins while it waits for another thread.");
             return true;
         }
         if (earlier.get(name) instanceof Failed old) {

@@ -72,7 +72,9 @@ public final class LeakFinder {
                 return Leaks.failed("the heap dump is too large (" + (bytes >> 20) + " MB). " + MORE_MEMORY);
             }
             TreeGrowth trees = new TreeGrowth(
-                    HeapWalk.of(earlier.toFile(), types), HeapWalk.of(later.toFile(), types), Math.round(messages / scale));
+                    HeapWalk.of(earlier.toFile(), types),
+                    HeapWalk.of(later.toFile(), types),
+                    Math.round(messages / scale));
             return ranked(trees, scale);
         } catch (OutOfMemoryError e) {
             return Leaks.failed("the heap dump has too many objects. " + MORE_MEMORY);
@@ -88,7 +90,9 @@ public final class LeakFinder {
 
     private Leaks ranked(TreeGrowth trees, double scale) {
         Collection<Grown> fields = trees.byField();
-        fields.forEach(grown -> grown.sizes().replaceAll((type, size) -> types.capped(type, new Size(Math.round(size.objects() * scale), Math.round(size.bytes() * scale)))));
+        fields.forEach(grown -> grown.sizes()
+                .replaceAll((type, size) -> types.capped(
+                        type, new Size(Math.round(size.objects() * scale), Math.round(size.bytes() * scale)))));
         // the baseline explains nothing if it broke the limit too
         return largest(fields, baseline).or(() -> largest(fields, Map.of())).orElseGet(this::notFound);
     }

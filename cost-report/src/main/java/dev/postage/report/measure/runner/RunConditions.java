@@ -91,8 +91,7 @@ final class RunConditions {
                     Fingerprint.INSIDE,
                     patterns(plan.inside().stream()) + (plan.follows() ? " and the tasks they hand over" : ""));
         }
-        BenchmarkCase.of(plan)
-                .ifPresent(benchmark -> {
+        BenchmarkCase.of(plan).ifPresent(benchmark -> {
             entries.put(Operations.PER_DELIVERY, Long.toString(benchmark.operations()));
             entries.put(Operations.SPIN_CHECKED, "true");
         });
