@@ -53,10 +53,16 @@ public record BranchComparison(
      * @throws LaunchException if there is no base, or a side cannot be built or measured
      */
     public ReportDocument compare(BaseChoice choice, CommitOptions options, SideMeter meter, String setupHelp)
-            throws ConfigurationException, LimitException, LaunchException, IOException {
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         Findings findings = new Findings(verdicts, List.of("comparison"));
-        return findings.<ConfigurationException, LimitException>untilStopped(
-                () -> prepared(choice, options, meter, findings).compare(meter, setupHelp));
+        try {
+            return findings.unlessStopped(prepared(choice, options, meter, findings).compare(meter, setupHelp));
+        } catch (Exception e) {
+            if (Findings.isStop(e)) {
+                return findings.stopped();
+            }
+            throw e;
+        }
     }
 
     private CommitComparison prepared(BaseChoice choice, CommitOptions options, SideMeter meter, Findings findings)

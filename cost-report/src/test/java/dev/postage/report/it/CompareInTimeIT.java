@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import dev.postage.report.document.Measured;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -86,6 +87,19 @@ final class CompareInTimeIT {
         ReportDocument report = ReportDocument.read(Files.readString(json()));
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.suites()).hasSize(1);
+    }
+
+    @Test
+    void shortensTheRunsOfABenchmarkThatHasBecomeFarMoreExpensive() throws Exception {
+        ShopProject shop = mavenShop("@Benchmark public void sells() { core.Till.add(); }");
+        shop.till("core", ShopProject.MANY);
+
+        CommandLineRun run = shop.compare("off", ".", "--json", json().toString());
+
+        assertThat(run.ends(3).out()).contains("shop.Bench#sells", "1,000,000 objects instead of 10");
+        Measured sells = ReportDocument.read(Files.readString(json())).measured().get(0);
+        assertThat(sells.messages()).isEqualTo(10);
+        assertThat(sells.culprits().lines().get(0).method()).isEqualTo("add");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.postage.report.cli.comparison;
 
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.ConsoleProgress;
@@ -82,9 +83,12 @@ public record ComparisonRun(
                 new RunSeries(messages.deliveries(), false, 1).measuring(asked),
                 messages,
                 session);
+        Findings findings = findings("comparison");
+        Invocation command = typed;
+        ReportDocument document;
+        try {
         List<String> pair = ends;
         Optional<MetricId> drawn = bisected;
-        Invocation command = typed;
         if (range) {
             RangeSearch search = new RangeSearch(ends.get(0), ends.get(1), typed, session.console());
             Bisection.Found found = search.search(releases, bisected);
@@ -93,18 +97,25 @@ public record ComparisonRun(
             drawn = Optional.of(found.metric());
             command = search.comparing(found.before(), found.after());
         }
-        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.get(0), pair.get(1), limits);
+        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.get(0), pair.get(1), limits, findings);
         if (flame.isPresent()) {
-            drawChange(
+            new ReleaseFlame(session, messages).draw(
                     releases,
                     comparison,
                     drawn.filter(metric -> metric.type().belongsToMethods()).orElse(Metric.INSTRUCTIONS),
                     flame.get());
         }
-        int exitCode =
-                write(comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()));
+            document = findings.unlessStopped(
+                    comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()));
+        } catch (Exception e) {
+            if (!Findings.isStop(e)) {
+                throw e;
+            }
+            document = findings.stopped();
+        }
+        int exitCode = write(document);
         if (writer.isVerbose() && flame.isEmpty() && exitCode == ExitCode.LIMIT_BREACHED.code()) {
-            writer.terminal().println("\nDraw a flame graph of the change with: " + withFlame(command));
+            writer.terminal().println("\nDraw a flame graph of the change with: " + new ReleaseFlame(session, messages).addedTo(command));
         }
         return exitCode;
     }
@@ -121,11 +132,27 @@ public record ComparisonRun(
             throws LaunchException, IOException, InterruptedException {
         RunSeries series = new RunSeries(messages.deliveries(), false, 1);
         ReleaseMeasurements releases = library.releases(versions, jmh, series, messages, session);
-        return write(new ReleaseBenchmarks(releases, ownLength).compare(versions.get(0), versions.get(1), limits));
+        Findings findings = findings("benchmarks");
+        ReportDocument document;
+        try {
+            document = findings.unlessStopped(new ReleaseBenchmarks(releases, ownLength)
+                    .compare(versions.get(0), versions.get(1), limits, findings));
+        } catch (Exception e) {
+            if (!Findings.isStop(e)) {
+                throw e;
+            }
+            document = findings.stopped();
+        }
+        return write(document);
+    }
+
+    private Findings findings(String subject) {
+        return new Findings(new EarlyVerdicts(session.console()), List.of(subject));
     }
 
     private Timing timing(ReleaseMeasurements releases, ReleaseComparison comparison)
             throws LaunchException, InterruptedException {
+        session.step("timing both releases");
         try (Engine engine = session.engine();
                 ConsoleProgress progress = session.progress()) {
             return new SecondOpinion(engine, progress)
@@ -189,46 +216,5 @@ public record ComparisonRun(
 
     private static List<MetricId> limited(List<ScopedLimit> limits) {
         return limits.stream().map(scoped -> scoped.limit().measure().id()).toList();
-    }
-
-    private void drawChange(ReleaseMeasurements releases, ReleaseComparison comparison, MetricId metric, Path file)
-            throws LaunchException, IOException, InterruptedException {
-        FlameOutput output = FlameOutput.of(session.console().directory().resolve(file));
-        boolean superlinear = comparison.document().measured().stream()
-                .flatMap(measured -> measured.scaling().stream())
-                .anyMatch(details -> details.changedBeyondLinear(metric));
-        FlameOutput.Named before =
-                new FlameOutput.Named(comparison.before().version(), tree(releases, comparison.before(), superlinear));
-        output.write(
-                        tree(releases, comparison.after(), superlinear),
-                        metric,
-                        Optional.of(before),
-                        // the library is the subject here, so its frames stay unfolded
-                        UnaryOperator.identity(),
-                        SizedTrees.notes(comparison.after().plan(), superlinear))
-                .ifPresent(session.console()::note);
-        session.console().err().println("Wrote " + file);
-    }
-
-    private RecordedTree tree(ReleaseMeasurements releases, MeasuredRelease release, boolean superlinear)
-            throws LaunchException, InterruptedException {
-        List<Long> at = messages.deliveries();
-        releases.prepare(release.version());
-        try (Engine engine = session.engine();
-                ConsoleProgress progress = session.progress()) {
-            SizedTrees.Meter meter =
-                    plan -> engine.tree(plan, at.get(at.size() - 2), new TreeShape(false, false, false), progress);
-            return superlinear ? SizedTrees.of(release.plan(), meter).superlinear() : meter.tree(release.plan());
-        }
-    }
-
-    /** A flame graph needs runs of N and 2N messages. */
-    private Invocation withFlame(Invocation command) {
-        List<Long> at = messages.deliveries();
-        long smaller = Math.max(2, at.get(at.size() - 2));
-        boolean doubles = at.get(at.size() - 1) == 2 * at.get(at.size() - 2);
-        return (doubles ? command : command.with("--at", "1," + smaller + "," + 2 * smaller))
-                .replacing("--timed")
-                .with("--flame", "upgrade-flame.html");
     }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.releases;
 
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.Rounds;
 import dev.postage.report.compare.libraries.ChangedPackages;
 import dev.postage.report.compare.sides.BenchmarkComparison;
@@ -32,9 +33,10 @@ public record ReleaseBenchmarks(ReleaseMeasurements releases, boolean ownLength)
      * Measures all cases with both releases.
      *
      * @param limits the limits on the later release, in addition to the default limits
+     * @param findings gets the verdicts before their source lines are known
      * @throws LaunchException if a release cannot be downloaded, or no case can be measured
      */
-    public ReportDocument compare(String before, String after, List<ScopedLimit> limits)
+    public ReportDocument compare(String before, String after, List<ScopedLimit> limits, Findings findings)
             throws LaunchException, IOException, InterruptedException {
         List<String> changed = ChangedPackages.between(releases.jars(before), releases.jars(after));
         ScenarioSelection old = cases(before);
@@ -42,7 +44,7 @@ public record ReleaseBenchmarks(ReleaseMeasurements releases, boolean ownLength)
         List<String> unchecked = new ArrayList<>();
         BenchmarkComparison comparison = new BenchmarkComparison(
                 releases.meter(), releases.side(before, old), releases.side(after, present), unchecked);
-        List<ScenarioResult> results = new ArrayList<>(comparison.results(limits, changed, Optional.empty(), Rounds.single(verdicts -> {})));
+        List<ScenarioResult> results = new ArrayList<>(comparison.results(limits, changed, Optional.empty(), Rounds.single(verdicts -> findings.add("", verdicts))));
         if (results.isEmpty()) {
             throw new LaunchException("nothing was measured. " + String.join(" ", unchecked));
         }

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.releases;
 
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.libraries.ChangedPackages;
 import dev.postage.report.compare.libraries.Version;
 import dev.postage.report.compare.sides.Engines;
@@ -32,10 +33,11 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
      * Measures both releases.
      *
      * @param limits the limits on the later release, in addition to the default limits
+     * @param findings gets the verdict before its source lines are known
      * @throws LaunchException when a release cannot be downloaded or measured
      */
     public static ReleaseComparison of(
-            ReleaseMeasurements releases, String before, String after, List<ScopedLimit> limits)
+            ReleaseMeasurements releases, String before, String after, List<ScopedLimit> limits, Findings findings)
             throws LaunchException, IOException, InterruptedException {
         // report a missing release before spending time on the other one
         releases.jars(before);
@@ -49,6 +51,7 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
                 (earlier, later) -> TwoSides.judge(before, Optional.of(earlier), later, List.of(), limits));
         MeasuredRelease old = threads.before();
         MeasuredRelease present = threads.after();
+        findings.add("", List.of(TwoSides.judge(before, Optional.of(old.cost()), present.cost(), List.of(), limits)));
         SideMeter meter = releases.meter();
         RunSeries repeat =
                 SideMeter.quickestSeries(present.plan(), meter.messages().deliveries());

@@ -87,6 +87,7 @@ public final class ReleaseMeasurements {
     /** Resolves the jars of a release and its dependencies, see {@link Repositories#jars}. */
     public List<Jar> jars(String version) throws LaunchException, InterruptedException {
         if (!resolved.containsKey(version)) {
+            meter.engines().step("fetching " + named(version));
             resolved.put(version, repositories.jars(version));
         }
         return resolved.get(version);
@@ -147,6 +148,7 @@ public final class ReleaseMeasurements {
 
     /** Measures a release again with all of the program's threads; empty if the program fails. */
     Optional<MeasuredRelease> onAllThreads(MeasuredRelease release) throws LaunchException, InterruptedException {
+        meter.engines().step("measuring all threads of " + named(release.version()));
         prepare(release.version());
         ScenarioPlan plan = release.plan().counting(ThreadFilter.standard());
         ByteArrayOutputStream ignored = new ByteArrayOutputStream();
@@ -158,6 +160,7 @@ public final class ReleaseMeasurements {
 
     private MeasuredRelease measure(String version) throws LaunchException, InterruptedException {
         List<Jar> jars = jars(version);
+        meter.engines().step("measuring " + named(version));
         ScenarioPlan command = plan(version);
         // a search or a history follows one benchmark, with the same N for all releases
         ScenarioPlan plan = BenchmarkCase.asRequested(Benchmarks.single(command, meter.engines()::note))

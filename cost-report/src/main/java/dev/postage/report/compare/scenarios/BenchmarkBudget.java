@@ -1,5 +1,6 @@
 package dev.postage.report.compare.scenarios;
 
+import java.util.stream.Stream;
 import dev.postage.report.compare.sides.Rounds;
 import dev.postage.report.launch.process.TimeLimit;
 import dev.postage.report.measure.RunBudget;
@@ -63,9 +64,8 @@ final class BenchmarkBudget implements Rounds {
 
     @Override
     public void counted(List<ScenarioResult> before, List<ScenarioResult> after) {
-        // the earlier side also makes the short run that chooses the number of operations
-        before.forEach(result -> spent += 2 * effort(result));
-        after.forEach(result -> spent += effort(result));
+        // each side also makes a short run, which chooses the number of operations
+        Stream.concat(before.stream(), after.stream()).forEach(result -> spent += RunBudget.JVM_START + effort(result));
         cases += after.size();
         verdicts.accept(Rounds.judged(after));
     }

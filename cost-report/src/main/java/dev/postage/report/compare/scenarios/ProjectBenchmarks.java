@@ -47,7 +47,7 @@ public record ProjectBenchmarks(
         Findings findings) {
 
     /** Pays for four small cases, which cost about as much as starting a build does. */
-    private static final long SMALLEST_BUDGET = 13 * RunBudget.JVM_START;
+    private static final long SMALLEST_BUDGET = 16 * RunBudget.JVM_START;
 
     /**
      * Tests share a warm JVM, but each run of a benchmark loads its classes and interprets most of its code. Observed in

@@ -47,12 +47,6 @@ public final class Findings {
         void counted(ReportDocument cases);
     }
 
-    /** The work that fills the findings. */
-    public interface Comparison<E extends Exception, F extends Exception> {
-        /** Returns the complete report. */
-        ReportDocument run() throws E, F, LaunchException, IOException, InterruptedException;
-    }
-
     /** @param parts what is expected to be measured, such as {@code tests} */
     public Findings(Verdicts verdicts, List<String> parts) {
         this.verdicts = verdicts;
@@ -60,26 +54,20 @@ public final class Findings {
     }
 
     /**
-     * Runs a comparison. If the thread is interrupted, the report has what was found until then, and a failure that
-     * names the rest.
+     * Whether an exception means that the command is being stopped. That ends its programs and deletes their files, which
+     * can cause any error. Clears the thread's interrupt, which would keep the report from being written.
      */
-    public <E extends Exception, F extends Exception> ReportDocument untilStopped(Comparison<E, F> comparison)
-            throws E, F, LaunchException, IOException {
-        try {
-            ReportDocument whole = comparison.run();
-            return Thread.interrupted() ? stopped() : whole;
-        } catch (InterruptedException e) {
-            return stopped();
-        } catch (Exception e) {
-            // stopping ends the programs and deletes their files, which can cause any error
-            if (Thread.interrupted()) {
-                return stopped();
-            }
-            throw e;
-        }
+    public static boolean isStop(Exception e) {
+        return Thread.interrupted() || e instanceof InterruptedException;
     }
 
-    private ReportDocument stopped() {
+    /** The complete report, unless the command has been stopped in the meantime, which may have spoilt its last results. */
+    public ReportDocument unlessStopped(ReportDocument complete) {
+        return Thread.interrupted() ? stopped() : complete;
+    }
+
+    /** The report on what was found so far, with a failure that names the rest. */
+    public ReportDocument stopped() {
         String missing = unfinished.isEmpty() ? "report" : PlainText.enumerated(unfinished);
         reports.put(unusedLabel(missing, "stopped"), of(List.of(new Failed(missing, STOPPED))));
         return report();

@@ -77,6 +77,7 @@ public record SideMeter(Engines engines, RunSeries series, MessageCount messages
         if (!timed || side.cases().isEmpty()) {
             return Map.of();
         }
+        engines.step("timing " + side.name());
         return run(side, side.configuration().timeLimit(), (engine, progress) -> {
             Map<String, TimedProgram> programs = new HashMap<>();
             SecondOpinion opinion = new SecondOpinion(engine, progress);

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.sides;
 
+import java.util.stream.Collectors;
 import java.util.HashSet;
 import java.util.Set;
 import dev.postage.report.measure.StoppedException;
@@ -55,12 +56,12 @@ public final class TwoSides {
     /** The table of changed methods may ask for the lines of one case in this many, rounded up. */
     private static final int CASES_PER_TABLE_RUN = 10;
 
-    private final SideMeter meter;
     private final Function<Side, RunSeries> series;
     private final Side before;
     private final Side after;
     private final List<ScopedLimit> limits;
     private final Map<String, Cost> earlier = new HashMap<>();
+    private final SideRuns runs;
 
     /** The results of both sides. Only the later side's verdicts mean anything. */
     public record Reports(Report before, Report after) {}
@@ -68,7 +69,7 @@ public final class TwoSides {
     /** @param limits the limits of the command line, which apply in addition to those of the cases */
     public TwoSides(
             SideMeter meter, Function<Side, RunSeries> series, Side before, Side after, List<ScopedLimit> limits) {
-        this.meter = meter;
+        this.runs = new SideRuns(meter, series, limits, this::judge);
         this.series = series;
         this.before = before;
         this.after = after;
@@ -107,16 +108,21 @@ public final class TwoSides {
 
     private Reports count(Predicate<String> names, Rounds rounds)
             throws LaunchException, IOException, InterruptedException {
-        Report old = measure(before.where(each -> names.test(each.name())), series.apply(before), plan -> plan);
+        Report old = runs.count(before, names);
         earlier.putAll(costs(old));
+        Report now;
         try {
-            Report now = measure(after.where(each -> names.test(each.name())), series.apply(after), plan -> plan);
-            rounds.counted(old.results(), verdicts(now));
-            return new Reports(old, now);
+            now = runs.count(after, names);
         } catch (StoppedException e) {
             rounds.counted(old.results(), verdicts(e.report()));
             throw e;
         }
+        Stream.of(old, now).flatMap(report -> report.judged().stream()).map(Judged::cost).forEach(runs::keepLength);
+        old = runs.shortened(before, old);
+        earlier.putAll(costs(old));
+        now = runs.shortened(after, now);
+        rounds.counted(old.results(), verdicts(now));
+        return new Reports(old, now);
     }
 
     private List<ScenarioResult> verdicts(Report counted) {
@@ -170,8 +176,8 @@ public final class TwoSides {
     }
 
     private Cost withOwnLines(Side side, Cost cost) throws LaunchException, IOException, InterruptedException {
-        ScenarioPlan plan = plan(side, cost).atLargestSize();
-        return cost.withLines(rerun(
+        ScenarioPlan plan = runs.plan(side, cost).atLargestSize();
+        return cost.withLines(runs.rerun(
                 side,
                 cost,
                 1,
@@ -183,6 +189,7 @@ public final class TwoSides {
             throws LaunchException, IOException, InterruptedException {
         String name = now.scenario().name();
         earlier.put(name, old);
+        runs.keepLength(old);
         return conclude(Map.of(name, now), packages).get(name);
     }
 
@@ -213,7 +220,7 @@ public final class TwoSides {
             results.put(judged.scenario(), judged);
         }
         BlockedTimeRuns.Counter repeat =
-                (side, change) -> costs(measure(side, series.apply(side).withLines(LineRun.NEVER), change));
+                (side, change) -> costs(runs.measure(side, series.apply(side).withLines(LineRun.NEVER), change));
         new BlockedTimeRuns(before, after, limits, repeat)
                 .check(earlier, later)
                 .forEach((name, check) -> results.put(name, check.applyTo(results.get(name))));
@@ -229,9 +236,9 @@ public final class TwoSides {
         Cost cost = withLines(after, counted.cost(), counted, packages);
         LineCosts both = cost.lines().after(earlier(name).map(Cost::lines).orElse(LineCosts.NONE));
         Judged judged = judge(cost.withLines(both), after.limitsOf(cost));
-        ScenarioPlan plan = plan(after, cost);
+        ScenarioPlan plan = runs.plan(after, cost);
         return LeakFinder.isFor(judged)
-                ? rerun(
+                ? runs.rerun(
                         after,
                         cost,
                         plan.isService() ? 1 : 2,
@@ -242,66 +249,23 @@ public final class TwoSides {
     /** Adds the lines that the report will name. A superlinear cost names them even if no limit is broken. */
     private Cost withLines(Side side, Cost cost, Judged judged, List<String> packages)
             throws LaunchException, IOException, InterruptedException {
-        ScenarioPlan plan = plan(side, cost);
+        ScenarioPlan plan = runs.plan(side, cost);
         List<String> classes = packages.isEmpty() ? ownCode(cost) : packages;
         boolean needed = Culprits.mayExplain(judged) || cost.sizes().isSuperlinear();
-        int runs =
+        int jvms =
                 (plan.hasDeliveryPoint() ? 1 : 2) * (1 + plan.sizes().smaller().size());
         Task<LineCosts> lines = (engine, progress) -> engine.lines(plan, cost, classes, Owners.standard(), progress);
         Cost steady = needed && series.apply(side).lines() != LineRun.ALWAYS
-                ? cost.withLines(rerun(side, cost, runs, lines))
+                ? cost.withLines(runs.rerun(side, cost, jvms, lines))
                 : cost;
         Task<LineCosts> cold = (engine, progress) -> StartupLines.measure(engine, plan, steady, classes, progress);
-        return StartupLines.areNeededFor(judged) ? steady.withLines(rerun(side, cost, 1, cold)) : steady;
+        return StartupLines.areNeededFor(judged) ? steady.withLines(runs.rerun(side, cost, 1, cold)) : steady;
     }
 
     /** The agent calls the unnamed package "-". */
     private static List<String> ownCode(Cost cost) {
         Stream<String> named = OwnCode.of(cost.runs().fingerprint()).prefixes().stream();
         return Stream.concat(Stream.of("-"), named.sorted()).toList();
-    }
-
-    /** Runs that explain a cost are slower than those that count it, so they get at least a program's time limit. */
-    private <T> T rerun(Side side, Cost cost, int runs, Task<T> task)
-            throws LaunchException, IOException, InterruptedException {
-        Duration limit = Collections.max(List.of(side.configuration().timeLimit(), Engines.PROGRAM_TIME_LIMIT));
-        meter.engines().step("finding the lines in " + side.name());
-        return meter.run(side.producing(List.of(cost)), limit, (engine, progress) -> {
-            progress.begins(runs);
-            return task.run(engine, progress);
-        });
-    }
-
-    private Report measure(Side side, RunSeries runs, UnaryOperator<ScenarioPlan> change)
-            throws LaunchException, IOException, InterruptedException {
-        if (side.cases().isEmpty()) {
-            side.activation().run();
-            return new Report(List.of(), false);
-        }
-        // a benchmark gets further JVMs only if its verdict is open, so the engine has to know its limits
-        boolean gated = BenchmarkCase.isOne(side.cases().get(0).plan());
-        Function<ConfiguredScenario, PlannedScenario> planner = each ->
-                new PlannedScenario(each.scenario(), change.apply(plan(each)), gated ? each.limits() : List.of());
-        meter.engines().step("measuring " + (gated ? "the benchmarks of " : "") + side.name());
-        Judge forMetrics = new Judge(Optional.empty(), limits);
-        return meter.run(side, side.configuration().timeLimit(), (engine, progress) -> {
-            Request request = side.selection().request(planner, runs, Optional.empty(), forMetrics, false);
-            return engine.report(request, gated ? this::judge : Judge.withoutBaseline()::judge, progress);
-        });
-    }
-
-    private ScenarioPlan plan(Side side, Cost cost) {
-        return plan(side.caseOf(cost)).withMetrics(MetricId.requested(cost.metrics()));
-    }
-
-    /** A benchmark runs as many operations as it did on the earlier side. */
-    private ScenarioPlan plan(ConfiguredScenario scenario) {
-        ScenarioPlan own = scenario.planned().plan();
-        ScenarioPlan plan =
-                meter.engines().timed(scenario.clock().map(own::timed).orElse(own));
-        return earlier(scenario.name())
-                .map(cost -> BenchmarkCase.following(plan, cost.figures().messages()))
-                .orElse(plan);
     }
 
     private static Map<String, Cost> costs(Report report) {

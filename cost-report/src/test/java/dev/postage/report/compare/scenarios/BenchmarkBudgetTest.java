@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A case that fails at once costs exactly the starts of its three JVMs. */
+/** A case that fails at once costs exactly the starts of its four JVMs. */
 class BenchmarkBudgetTest {
-    private static final long CASE = 3 * JVM_START;
+    private static final long CASE = 4 * JVM_START;
     private static final String FAILS = "it threw an exception";
 
     @Test
