@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /**
  * Recognises a benchmark that spins while it waits for another thread. The scheduler decides how often its loop runs, so the same
  * operations take very different numbers of instructions in each JVM, whereas seeded random numbers repeat. The JDK only spins briefly
- * before it blocks, so the loop is in other code. The first operation is left out, because it may wait for a thread to start.
+ * before it blocks, so the loop is in other code.
  */
 public final class Spinning {
     private static final String REASON = "it spins while it waits for another thread";
@@ -93,10 +93,7 @@ public final class Spinning {
     /** If both threads share a processor, a loop that yields runs once for each answer, and looks steady until they don't. */
     private static Optional<MethodKey> yielding(Run run) {
         Map<MethodKey, Long> yields = new TreeMap<>();
-        run.measured()
-                .minus(run.beginnings().get(1L))
-                .methods()
-                .forEach((method, counts) -> yields.put(method, nativeCalls(counts, YIELDING)));
+        afterFirst(run).methods().forEach((method, counts) -> yields.put(method, nativeCalls(counts, YIELDING)));
         return largestOutsideJdk(yields, calls -> calls * OPERATIONS_PER_YIELD >= run.n());
     }
 
@@ -122,14 +119,21 @@ public final class Spinning {
             distance += Math.abs(difference.total().instructions());
             cost += first.total().instructions();
         }
+        // a loop that only the first operation runs waits for a thread to start, which is no part of the steady cost
+        distances.keySet().retainAll(afterFirst(one).methods().keySet());
         long most = allowed;
         return distance > cost / HARMLESS_DIVISOR
                 ? largestOutsideJdk(distances, instructions -> instructions > most)
                 : Optional.empty();
     }
 
+    private static Tally afterFirst(Run run) {
+        return run.measured().minus(run.beginnings().get(1L));
+    }
+
     private static SortedMap<Long, Tally> readings(Run run) {
         SortedMap<Long, Tally> readings = new TreeMap<>(run.beginnings());
+        readings.put(0L, new Tally(Counts.ZERO, new TreeMap<>(), new TreeMap<>()));
         readings.put(run.n(), run.measured());
         return readings;
     }
