@@ -23,10 +23,16 @@ final class BenchmarkRuns {
      */
     static RunSeries chosen(RunSeries requested, NotifyingRunner runs) throws LaunchException, InterruptedException {
         Optional<BenchmarkCase> benchmark = BenchmarkCase.of(runs.plan());
-        Optional<Long> length = benchmark.isPresent()
-                ? length(benchmark.get(), operations -> runs.run(operations, Start.FRESH))
-                : Optional.empty();
-        return length.map(own -> at(requested, own, requested.oneJvm())).orElse(requested);
+        if (benchmark.filter(BenchmarkCase::choosesLength).isEmpty()) {
+            return benchmark
+                    .flatMap(BenchmarkCase::length)
+                    .map(own -> at(requested, own, requested.oneJvm()))
+                    .orElse(requested);
+        }
+        Run trial = runs.run(RunBudget.FEWEST, Start.FRESH);
+        // one JVM cannot show that the scheduler decides the counts
+        RunSeries series = Spinning.isSuspect(trial) ? requested.withConfirmation() : requested;
+        return at(series, lengthAfter(trial, benchmark.get()), series.oneJvm());
     }
 
     /**

@@ -80,8 +80,8 @@ public final class Spinning {
         return found;
     }
 
-    /** Only the benchmark's own thread has counts, but every thread that ran any code is listed. */
-    private static boolean isSuspect(Run run) {
+    /** Whether a benchmark has other threads. Only its own has counts, but every thread that ran any code is listed. */
+    static boolean isSuspect(Run run) {
         return run.fingerprint().entries().containsKey(Operations.PER_DELIVERY)
                 && run.beginnings().containsKey(1L)
                 && run.threads().keySet().stream()
