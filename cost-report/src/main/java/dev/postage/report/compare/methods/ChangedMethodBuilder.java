@@ -26,39 +26,40 @@ import java.util.stream.Stream;
 /**
  * Describes one edited method for the report.
  *
- * @param workloads those that ran it, starting with the one that matters most
+ * @param rules for the workloads that ran it, starting with the one that matters most
  */
-record ChangedMethodBuilder(EditedMethod method, List<MethodWorkload> workloads) {
+record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
     /** These calls only drive a loop or box a value, so they weigh a tenth. */
     private static final Pattern PLUMBING =
             Pattern.compile("java\\..*#(iterator|hasNext|next|size|valueOf|\\w+Value)|lambda");
 
-    static ChangedMethodBuilder of(EditedMethod method, List<MethodWorkload> all) {
+    static ChangedMethodBuilder of(EditedMethod method, List<DoublingRule> all) {
         MethodKey key = method.key();
         return new ChangedMethodBuilder(
                 method,
                 all.stream()
-                        .filter(work -> compared(work, key).after().calls() > 0 || work.compares(key))
-                        .sorted(Comparator.comparing((MethodWorkload work) ->
-                                        new DoublingRule(work).doubled(key).isEmpty())
-                                .thenComparing(work -> !work.compares(key))
-                                .thenComparingLong(work -> -compared(work, key).percent()))
+                        .filter(rule -> present(rule.work(), key).calls() > 0
+                                || rule.work().compares(key))
+                        .sorted(Comparator.comparing(
+                                        (DoublingRule rule) -> rule.doubled(key).isEmpty())
+                                .thenComparing(rule -> !rule.work().compares(key))
+                                .thenComparingLong(rule -> -compared(rule, key).percent()))
                         .toList());
     }
 
     /** @param strict whether doubling fails */
     ChangedMethod build(boolean strict, List<Waste> waste, Optional<String> source) {
         MethodKey key = method.key();
-        Optional<MethodWorkload> lead = workloads.stream().findFirst();
-        Optional<MetricId> doubled = lead.flatMap(work -> new DoublingRule(work).doubled(key));
+        Optional<DoublingRule> lead = rules.stream().findFirst();
+        Optional<MetricId> doubled = lead.flatMap(rule -> rule.doubled(key));
         Map<SourceSite, Counts> sites =
-                lead.map(work -> present(work, key).sites()).orElse(Map.of());
+                lead.map(rule -> present(rule.work(), key).sites()).orElse(Map.of());
         ChangedCode code = ChangedCode.of(method.change());
         Optional<Integer> line =
                 telling(sites, method.changedLines()).map(SourceSite::line).or(code::line);
         return new ChangedMethod(
                 new ChangedCode(code.kind(), code.className(), code.method(), code.descriptor(), code.file(), line),
-                workloads.stream().map(work -> compared(work, key)).toList(),
+                rules.stream().map(rule -> compared(rule, key)).toList(),
                 doubled,
                 strict && doubled.isPresent(),
                 Optional.empty(),
@@ -78,7 +79,8 @@ record ChangedMethodBuilder(EditedMethod method, List<MethodWorkload> workloads)
                 .filter(each ->
                         method.hasChanged(each.line().className(), each.line().line()))
                 .forEach(each -> found.putIfAbsent(each.line().line() + each.remedy(), each));
-        for (MethodWorkload work : workloads) {
+        for (DoublingRule rule : rules) {
+            MethodWorkload work = rule.work();
             MethodCost cost = work.all().getOrDefault(key, MethodCost.NONE);
             Counts growth = work.before(key).calls() > 0 ? work.growth(key) : Counts.ZERO;
             search.in(new ChangedLineWaste(method, cost, growth))
@@ -87,12 +89,13 @@ record ChangedMethodBuilder(EditedMethod method, List<MethodWorkload> workloads)
         return found.values().stream();
     }
 
-    private static ChangedMethod.Compared compared(MethodWorkload work, MethodKey key) {
+    private static ChangedMethod.Compared compared(DoublingRule rule, MethodKey key) {
+        MethodWorkload work = rule.work();
         return new ChangedMethod.Compared(
                 work.name(),
                 Optional.of(ChangedMethod.Totals.of(work.before(key))).filter(any -> work.compares(key)),
                 ChangedMethod.Totals.of(present(work, key)),
-                new DoublingRule(work).isMoved(key));
+                rule.isMoved(key));
     }
 
     private static MethodCost present(MethodWorkload work, MethodKey key) {

@@ -11,7 +11,10 @@ import dev.postage.report.files.SourceText;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceFiles;
 import dev.postage.report.measure.WasteSearch;
+import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.account.DoublingRule;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,22 +63,34 @@ public final class MethodComparison {
         if (modules.isEmpty() || edits.methods().isEmpty()) {
             return List.of();
         }
-        SourceFiles sources = new SourceFiles(modules.get(0).folder(), Map.of());
-        WasteSearch search = new WasteSearch(
-                new ClassFiles(modules.stream()
+        return result(
+                modules.get(0).folder(),
+                modules.stream()
                         .flatMap(module -> module.layout().classFolders().stream())
-                        .toList()),
-                sources);
+                        .toList(),
+                options.strict(),
+                options.noAdvice());
+    }
+
+    /**
+     * The same for the sources and classes in these folders.
+     *
+     * @param strict whether doubling fails
+     */
+    public List<ChangedMethod> result(Path project, List<Path> classFolders, boolean strict, List<Glob> noAdvice) {
+        SourceFiles sources = new SourceFiles(project, Map.of());
+        WasteSearch search = new WasteSearch(new ClassFiles(classFolders), sources);
         Map<String, Optional<String>> digests = new HashMap<>();
+        List<DoublingRule> rules = workloads.stream().map(DoublingRule::new).toList();
         return edits.methods().values().stream()
-                .map(method -> ChangedMethodBuilder.of(method, workloads))
+                .map(method -> ChangedMethodBuilder.of(method, rules))
                 // a static initialiser is compared as startup, unless its lambdas ran
-                .filter(each -> !each.workloads().isEmpty()
-                        || !each.method().key().name().equals("<clinit>"))
+                .filter(each ->
+                        !each.rules().isEmpty() || !each.method().key().name().equals("<clinit>"))
                 .map(each -> each.build(
-                        options.strict(),
+                        strict,
                         each.waste(search, inScenarios)
-                                .filter(waste -> options.noAdvice().stream().noneMatch(waste::isAt))
+                                .filter(waste -> noAdvice.stream().noneMatch(waste::isAt))
                                 .toList(),
                         digests.computeIfAbsent(
                                 each.method().key().className(),

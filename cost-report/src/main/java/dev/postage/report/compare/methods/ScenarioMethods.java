@@ -7,6 +7,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,15 +35,17 @@ public record ScenarioMethods(MethodComparison table, Set<String> edited) {
     /** Whether the lines of a case would add enough to the table to justify further JVMs. */
     public boolean needsLines(Optional<Cost> before, Cost now) {
         Set<MethodKey> ran = ranIn(now);
+        Map<String, List<MethodKey>> byClass = ran.stream().collect(Collectors.groupingBy(MethodKey::className));
         return table.edits().methods().keySet().stream()
-                .filter(method -> ran.contains(method) || ran.stream().anyMatch(other -> mayBeLambdaOf(method, other)))
+                .filter(method -> ran.contains(method)
+                        || byClass.getOrDefault(method.className(), List.of()).stream()
+                                .anyMatch(other -> mayBeLambdaOf(method, other)))
                 .anyMatch(method -> !table.hasCost(method, before.isPresent()) || movement(before, now) >= NOTABLE);
     }
 
     private static boolean mayBeLambdaOf(MethodKey method, MethodKey other) {
-        return other.className().equals(method.className())
-                && (other.name().startsWith("lambda$" + method.name() + "$")
-                        || other.name().startsWith(method.name() + "$lambda"));
+        return other.name().startsWith("lambda$" + method.name() + "$")
+                || other.name().startsWith(method.name() + "$lambda");
     }
 
     /**

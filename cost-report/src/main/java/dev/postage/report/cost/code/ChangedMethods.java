@@ -63,21 +63,22 @@ public final class ChangedMethods {
     private Stream<CodeChange> changesIn(CompiledClass type) {
         List<SavedMethod> before = saved.getOrDefault(SourceNames.stable(type.name()), List.of());
         Set<String> known = before.stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        Set<String> names = before.stream().map(SavedMethod::name).collect(Collectors.toSet());
         List<CodeChange> changes = type.methods().stream()
                 .filter(method -> !method.lines().isEmpty())
                 .filter(method -> detailed.containsKey(method.key()) || !known.contains(CodeDiff.identity(method)))
-                .filter(method -> existed(method, before) || !departed.contains(CodeDiff.identity(method)))
-                .map(method -> detailed.getOrDefault(method.key(), change(method, before)))
+                .filter(method -> existed(method, names) || !departed.contains(CodeDiff.identity(method)))
+                .map(method -> detailed.getOrDefault(method.key(), change(method, names)))
                 .toList();
         Set<MethodKey> generated = changes.isEmpty() ? Set.of() : GeneratedMethods.in(type);
         return changes.stream().filter(change -> !generated.contains(change.key()));
     }
 
-    private static boolean existed(MethodCode method, List<SavedMethod> before) {
-        return before.stream().anyMatch(each -> each.hasNameOf(method));
+    private static boolean existed(MethodCode method, Set<String> before) {
+        return before.contains(SourceNames.stable(method.key().name()));
     }
 
-    private static CodeChange change(MethodCode method, List<SavedMethod> before) {
+    private static CodeChange change(MethodCode method, Set<String> before) {
         CodeChange.Kind kind = existed(method, before) ? CodeChange.Kind.CHANGED : CodeChange.Kind.ADDED;
         int line = method.lines().get(0).number();
         return new CodeChange(

@@ -27,7 +27,12 @@ public record CodeChange(
 
     /** Whether the edit has only made it call that method instead of another, or with other parameters. */
     public boolean redirectsTo(CodeChange callee) {
-        return !equals(callee) && redirect.equals(Optional.of(MethodDigester.tokenOfCall(callee.key())));
+        return !equals(callee) && redirect.equals(Optional.of(callee.token()));
+    }
+
+    /** What stands for a call of this method in {@link #redirect} and {@link MethodCode#calls()}. */
+    public String token() {
+        return MethodDigester.tokenOfCall(key);
     }
 
     /** How it differs, starting with the kind that most directly explains growth. */

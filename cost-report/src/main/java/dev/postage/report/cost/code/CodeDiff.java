@@ -82,13 +82,17 @@ public final class CodeDiff {
                 .filter(each -> !each.exact().isEmpty())
                 .map(each -> identity(each) + each.exact())
                 .collect(Collectors.toSet());
+        Set<String> identities = saved.stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        Set<String> names = saved.stream().map(SavedMethod::name).collect(Collectors.toSet());
         return methods.stream()
                 .filter(method -> !exact.isEmpty()
                         && method.exact()
                                 .filter(now -> !exact.contains(identity(method) + now.digest()))
                                 .isPresent())
-                .filter(method -> saved.stream().anyMatch(each -> identity(each).equals(identity(method)))
-                        || (isExposed(method) && saved.stream().noneMatch(each -> each.hasNameOf(method))))
+                .filter(method -> identities.contains(identity(method))
+                        || (isExposed(method)
+                                && !names.contains(
+                                        SourceNames.stable(method.key().name()))))
                 .max(Comparator.comparing(CodeDiff::isExposed))
                 .map(method -> ofClass(method, isExposed(method)));
     }
@@ -164,8 +168,9 @@ public final class CodeDiff {
 
     /** Of several overloads or lambdas, the one that shares the most lines. */
     private Optional<SavedMethod> predecessor(MethodCode method) {
+        String name = SourceNames.stable(method.key().name());
         return unmatched.stream()
-                .filter(saved -> saved.hasNameOf(method))
+                .filter(saved -> saved.name().equals(name))
                 .min(Comparator.comparingInt(saved -> newLines(saved, method).size()));
     }
 

@@ -94,7 +94,7 @@ public record MethodCode(
     }
 
     /** The tokens of all its calls and allocations, sorted. */
-    List<String> calls() {
+    public List<String> calls() {
         return lines.stream().flatMap(line -> line.calls().stream()).sorted().toList();
     }
 

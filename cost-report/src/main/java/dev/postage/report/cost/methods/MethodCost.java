@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a method cost in all its calls, with its callees and lambdas. Recursion counts once, and bytes are not counted.
@@ -49,11 +50,24 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
 
     /** The instructions that it spends in direct calls of methods with this one's name. The class may be any outside the JDK. */
     public long spentIn(MethodKey callee) {
-        String name = callee.name().equals("<init>") ? callee.qualifiedName() : "#" + callee.name();
+        String name = calledAs(callee);
         return sites.keySet().stream()
                 .filter(site -> site.callee().endsWith(name) && !site.callee().startsWith("java."))
                 .mapToLong(site -> sites.get(site).instructions())
                 .sum();
+    }
+
+    /** What the calls of a method are known by, as in {@link #spentIn}: its name, and for a constructor also its class. */
+    public static String calledAs(MethodKey callee) {
+        return callee.name().equals("<init>") ? callee.qualifiedName() : "#" + callee.name();
+    }
+
+    /** The same for each method that it calls. */
+    public Stream<String> callees() {
+        return sites.keySet().stream()
+                .map(SourceSite::callee)
+                .map(name -> name.endsWith("<init>") ? name : name.substring(Math.max(0, name.lastIndexOf('#'))))
+                .distinct();
     }
 
     public MethodCost plus(MethodCost other) {

@@ -5,18 +5,52 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** Finds the changed methods that cost twice as much as before, however little their tests or messages grew. */
-public record DoublingRule(MethodWorkload work) {
+/** Finds the changed methods that cost twice as much as before, however little their tests or messages grew. Not thread-safe. */
+public final class DoublingRule {
     /** What a call must add. One more check doubles a getter, but a loop with a call in it passes this floor. */
     public static final long MIN_INSTRUCTIONS = 50;
 
     public static final long MIN_OBJECTS = 4;
 
     private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow();
+
+    private final MethodWorkload work;
+
+    /** The compared methods by {@linkplain MethodCost#calledAs what their calls are known by}, and those that make such calls. */
+    private final Map<String, List<MethodKey>> callees;
+
+    private final Map<String, List<MethodKey>> callers = new HashMap<>();
+    private final Map<Map.Entry<String, MetricId>, Callers> sums = new HashMap<>();
+
+    /**
+     * The sums over some callers of a method.
+     *
+     * @param spent the instructions in their calls of it
+     * @param growth their growth in one metric
+     */
+    private record Callers(long spent, long growth) {}
+
+    public DoublingRule(MethodWorkload work) {
+        this.work = work;
+        this.callees = work.before().keySet().stream().collect(Collectors.groupingBy(MethodCost::calledAs));
+        for (MethodKey caller : work.before().keySet()) {
+            work.after(caller)
+                    .callees()
+                    .forEach(name -> callers.computeIfAbsent(name, any -> new ArrayList<>())
+                            .add(caller));
+        }
+    }
+
+    public MethodWorkload work() {
+        return work;
+    }
 
     /** The metric in which a method has doubled; empty if it has not, or if another changed method explains that. */
     public Optional<MetricId> doubled(MethodKey method) {
@@ -51,30 +85,39 @@ public record DoublingRule(MethodWorkload work) {
 
     /** Whether changed methods make nearly all of its calls, and show less than half of its growth. */
     private boolean tookOverWork(MethodKey method, MetricId metric) {
-        List<MethodKey> callers = others(method)
-                .filter(other -> work.after(other).spentIn(method) > 0)
+        String name = MethodCost.calledAs(method);
+        Callers all = sums.computeIfAbsent(
+                Map.entry(name, metric), any -> sum(callers.getOrDefault(name, List.of()), method, metric));
+        Callers itself = sum(List.of(method), method, metric);
+        return isMostOf(all.spent() - itself.spent(), work.after(method).total().instructions())
+                && 2 * (all.growth() - itself.growth()) < growth(method, metric);
+    }
+
+    private Callers sum(List<MethodKey> candidates, MethodKey callee, MetricId metric) {
+        List<MethodKey> calling = candidates.stream()
+                .filter(caller -> work.after(caller).spentIn(callee) > 0)
                 .toList();
-        long inCallers = callers.stream()
-                .mapToLong(caller -> work.after(caller).spentIn(method))
-                .sum();
-        long visible =
-                callers.stream().mapToLong(caller -> growth(caller, metric)).sum();
-        return isMostOf(inCallers, work.after(method).total().instructions()) && 2 * visible < growth(method, metric);
+        return new Callers(
+                calling.stream()
+                        .mapToLong(caller -> work.after(caller).spentIn(callee))
+                        .sum(),
+                calling.stream().mapToLong(caller -> growth(caller, metric)).sum());
     }
 
     /** Whether a changed method that it calls has doubled too, and accounts for nearly all of its growth. */
     private boolean isDueToCallee(MethodKey method, MetricId metric) {
         long added = work.growth(method).instructions();
-        return others(method)
-                .anyMatch(callee -> work.after(method).spentIn(callee) > Math.max(0, added * 4 / 5)
+        return work.after(method)
+                .callees()
+                .map(callees::get)
+                .filter(namesakes ->
+                        namesakes != null && work.after(method).spentIn(namesakes.get(0)) > Math.max(0, added * 4 / 5))
+                .flatMap(List::stream)
+                .anyMatch(callee -> !callee.equals(method)
                         && work.after(callee).spentIn(method) == 0
                         && metricOf(callee).isPresent()
                         && !tookOverWork(callee, metric)
                         && isMostOf(growth(callee, metric), growth(method, metric)));
-    }
-
-    private Stream<MethodKey> others(MethodKey method) {
-        return work.before().keySet().stream().filter(other -> !other.equals(method));
     }
 
     private long growth(MethodKey method, MetricId metric) {

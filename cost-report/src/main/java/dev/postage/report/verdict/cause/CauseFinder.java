@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
@@ -7,6 +8,7 @@ import dev.postage.report.verdict.JudgedTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Applies the rules to each row that has grown, and either waives its default limits or lists it under a change. */
@@ -18,9 +20,10 @@ final class CauseFinder {
         List<OwnGrowth> compared = OwnGrowth.ofCompared(checked.tests());
         TestRules tests = new TestRules(evidence, compared, size);
         RequestRules requests = new RequestRules(evidence, checked, size);
-        Blame blame = new Blame(evidence.reach());
+        Function<CodeChange, Suspect> suspects = evidence.suspectsAmong(compared);
+        Blame blame = new Blame(evidence.reach(), suspects);
         List<JudgedTest> rows = new ArrayList<>();
-        Contributors contributors = new Contributors(evidence, compared);
+        Contributors contributors = new Contributors(evidence, suspects);
         Map<MethodKey, Finding> findings = compared.stream()
                 .filter(row -> !row.grown().isEmpty())
                 .collect(Collectors.toMap(
@@ -36,8 +39,7 @@ final class CauseFinder {
             rows.add(finding.waiver().map(test::waived).orElse(test.grownBy(contributors.of(finding))));
             blame.add(row, finding.suspects());
         }
-        List<GrowthCause> causes =
-                new Upgrades(evidence).merged(blame.causes(change -> evidence.suspect(change, compared)));
+        List<GrowthCause> causes = new Upgrades(evidence).merged(blame.causes());
         return checked.explained(
                 List.copyOf(rows), causes.stream().map(resources::mentionedIn).toList(), List.of());
     }

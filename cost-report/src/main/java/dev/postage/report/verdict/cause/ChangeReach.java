@@ -37,26 +37,36 @@ final class ChangeReach {
     /** The changes outside the test code that can act on a test that never runs them. */
     private final List<CodeChange> indirect = new ArrayList<>();
 
-    /** The changed methods that ran anywhere, and so may have set the static fields of their class. */
-    private final List<CodeChange> executed = new ArrayList<>();
+    private final List<CodeChange> changes;
+
+    /** By class, the positions in {@link #changes} of the indirect changes that have no code to run. */
+    private final Map<String, List<Integer>> declarations = new HashMap<>();
+
+    /** The same for the changed methods that ran anywhere, and so may have set the static fields of their class. */
+    private final Map<String, List<Integer>> executed = new HashMap<>();
 
     /** @param inTests what each method cost in all tests */
     ChangeReach(List<CodeChange> changes, ProjectCode code, Map<MethodKey, Counts> inTests) {
         code.methods().forEach(method -> methods.put(method.key(), method));
         Map<String, List<CodeChange>> byClass = new HashMap<>();
-        for (CodeChange change : changes) {
+        this.changes = changes;
+        for (int position = 0; position < changes.size(); position++) {
+            CodeChange change = changes.get(position);
+            String owner = change.key().className();
             byMethod.computeIfAbsent(change.key(), key -> new ArrayList<>()).add(change);
             boolean ranOutside = code.executed().getOrDefault(change.key(), 0L)
                     > inTests.getOrDefault(change.key(), Counts.ZERO).instructions();
             if (!change.ofTests() && (ranOutside || isDeclarative(change))) {
                 indirect.add(change);
             }
+            if (!change.ofTests() && isDeclarative(change)) {
+                declarations.computeIfAbsent(owner, name -> new ArrayList<>()).add(position);
+            }
             if (ranOutside || inTests.containsKey(change.key())) {
-                executed.add(change);
+                executed.computeIfAbsent(owner, name -> new ArrayList<>()).add(position);
             }
             if (affectsClass(change, ranOutside && !inTests.containsKey(change.key()))) {
-                byClass.computeIfAbsent(change.key().className(), name -> new ArrayList<>())
-                        .add(change);
+                byClass.computeIfAbsent(owner, name -> new ArrayList<>()).add(change);
             }
         }
         code.methods().forEach(method -> addAround(method, byClass));
@@ -135,7 +145,12 @@ final class ChangeReach {
                                         method.classesUsed().contains(entry.className()) && method.calls(entry)));
     }
 
-    boolean calls(CodeChange caller, MethodKey callee) {
+    /** The {@linkplain CodeChange#token tokens} of the methods that it calls. */
+    List<String> callsOf(CodeChange caller) {
+        return methods.containsKey(caller.key()) ? methods.get(caller.key()).calls() : List.of();
+    }
+
+    private boolean calls(CodeChange caller, MethodKey callee) {
         return methods.containsKey(caller.key()) && methods.get(caller.key()).calls(callee);
     }
 
@@ -151,10 +166,7 @@ final class ChangeReach {
             classes.add(method.className());
             classes.addAll(methods.get(method).classesUsed());
         });
-        return indirect.stream()
-                .filter(change ->
-                        isDeclarative(change) && classes.contains(change.key().className()))
-                .toList();
+        return inClasses(declarations, classes);
     }
 
     /** The changes through which an earlier test may have left other values in the static fields that this one reads. */
@@ -163,8 +175,14 @@ final class ChangeReach {
         test.code()
                 .filter(methods::containsKey)
                 .forEach(method -> owners.addAll(methods.get(method).staticsRead()));
-        return executed.stream()
-                .filter(change -> owners.contains(change.key().className()))
+        return inClasses(executed, owners);
+    }
+
+    private List<CodeChange> inClasses(Map<String, List<Integer>> positions, Set<String> classes) {
+        return classes.stream()
+                .flatMap(name -> positions.getOrDefault(name, List.of()).stream())
+                .sorted()
+                .map(changes::get)
                 .toList();
     }
 

@@ -11,11 +11,14 @@ import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Waiver;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What is known about a run, whichever limits apply: which code has changed, which rows ran it, and how noisy the run was. */
@@ -28,6 +31,9 @@ final class Evidence {
 
     /** What each change costs in all compared rows, without its callees. */
     private final Map<CodeChange, Counts> selfCosts;
+
+    /** The same for the methods of each class. */
+    private final Map<String, Counts> classCosts = new HashMap<>();
 
     /** The changed resources, each with the classes that name it. */
     private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
@@ -43,7 +49,10 @@ final class Evidence {
         this.noise = new NoiseLevel(baseline, rows);
         this.wholeSuite = baseline.tests()
                 == rows.stream().filter(row -> row.firstBefore().isPresent()).count();
-        this.selfCosts = OwnGrowth.ofCompared(rows).stream()
+        List<OwnGrowth> compared = OwnGrowth.ofCompared(rows);
+        SuiteCost.methodCosts(compared.stream().map(row -> row.test().cost()).toList())
+                .forEach((method, cost) -> classCosts.merge(method.className(), cost, Counts::plus));
+        this.selfCosts = compared.stream()
                 .filter(row -> hasKnownCode(row) && !row.test().cost().isHandler())
                 .flatMap(row -> reach.of(row.test().cost()).entrySet().stream())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, Counts::plus));
@@ -137,27 +146,29 @@ final class Evidence {
         return isEdited(row) ? Optional.of(Waiver.OTHER_TEST) : Optional.empty();
     }
 
-    /** What speaks against a change, judging by those of these rows that it reaches. */
+    /** What speaks against each change, judging by those of these rows that it reaches. */
+    Function<CodeChange, Suspect> suspectsAmong(List<OwnGrowth> rows) {
+        Map<CodeChange, List<OwnGrowth>> reached = new HashMap<>();
+        rows.forEach(row -> changesReaching(row)
+                .forEach(change -> reached.computeIfAbsent(change, any -> new ArrayList<>())
+                        .add(row)));
+        return change -> suspect(change, reached.getOrDefault(change, List.of()));
+    }
+
+    /** What speaks against a change, judging by these rows, all of which it reaches. */
     Suspect suspect(CodeChange change, List<OwnGrowth> rows) {
         Counts cost = selfCosts.getOrDefault(change, Counts.ZERO);
         return new Suspect(
                 change,
-                rows.stream()
-                        .filter(row -> changesReaching(row).contains(change))
-                        .toList(),
+                rows,
+                rows.stream().filter(row -> !row.grown().isEmpty()).toList(),
                 cost.instructions() > 0,
                 change.costBefore().filter(before -> wholeSuite).map(cost::minus));
     }
 
-    /** How much more the methods of a class cost in these rows, without their callees; zero if the baseline cannot tell. */
-    Counts growthOfClass(String name, List<OwnGrowth> rows) {
-        Counts cost = SuiteCost.methodCosts(
-                        rows.stream().map(row -> row.test().cost()).toList())
-                .entrySet()
-                .stream()
-                .filter(method -> method.getKey().className().equals(name))
-                .map(Map.Entry::getValue)
-                .reduce(Counts.ZERO, Counts::plus);
+    /** How much more the methods of a class cost in the compared rows, without their callees; zero if the baseline cannot tell. */
+    Counts growthOfClass(String name) {
+        Counts cost = classCosts.getOrDefault(name, Counts.ZERO);
         return baseline.code().classes().getOrDefault(SourceNames.stable(name), List.of()).stream()
                 .flatMap(method -> method.cost().stream())
                 .reduce(Counts::plus)

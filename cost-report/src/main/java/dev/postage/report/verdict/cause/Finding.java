@@ -4,9 +4,10 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.Waiver;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * What the rules conclude about a row that has grown beyond a limit.
@@ -34,11 +35,16 @@ record Finding(Optional<Waiver> waiver, List<CodeChange> suspects) {
     }
 
     /** The suspects if there are several, without those that were only edited to call another. */
-    Stream<CodeChange> rivals() {
+    List<CodeChange> rivals() {
+        if (suspects.size() < 2) {
+            return List.of();
+        }
+        Map<String, List<CodeChange>> edited = suspects.stream()
+                .filter(change -> change.kind() == CodeChange.Kind.CHANGED)
+                .collect(Collectors.groupingBy(CodeChange::token));
         return suspects.stream()
-                .filter(change -> suspects.size() > 1
-                        && suspects.stream()
-                                .noneMatch(callee ->
-                                        callee.kind() == CodeChange.Kind.CHANGED && change.redirectsTo(callee)));
+                .filter(change -> change.redirect().map(edited::get).orElse(List.of()).stream()
+                        .noneMatch(change::redirectsTo))
+                .toList();
     }
 }

@@ -125,7 +125,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
                 one.change(),
                 Stream.concat(one.tests().stream(), other.tests().stream()).toList(),
                 one.alternatives().stream()
-                        .filter(other.alternatives()::contains)
+                        .filter(Set.copyOf(other.alternatives())::contains)
                         .toList());
     }
 }

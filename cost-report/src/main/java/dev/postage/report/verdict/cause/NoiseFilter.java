@@ -6,6 +6,7 @@ import static dev.postage.report.runs.NoiseThresholds.SIGNIFICANCE_PERCENT;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.MethodKey;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
@@ -14,11 +15,40 @@ import org.apache.commons.statistics.distribution.BinomialDistribution;
  * Distinguishes growth that a change caused from growth that only coincides with it. A lazily filled cache costs whichever test
  * comes first, so a few tests of a large suite grow in any other order, and a popular method is run by some of them. How
  * often that happens shows in the tests that ran no changed code, and in those that became cheaper.
- *
- * @param unaffected the tests that ran no changed code
- * @param wholeSuite whether every test of the baseline ran
  */
-record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
+final class NoiseFilter {
+    private final boolean wholeSuite;
+    private final int unaffected;
+    private final Moves othersBeyondLimits;
+    private final Moves othersSlightly;
+    private final List<MethodKey> grownOthers;
+
+    /** How many of some tests rose and fell. */
+    private record Moves(int rose, int fell) {
+        /** @param direction is 1 for a test that rose, -1 for one that fell, and else 0 */
+        static Moves of(List<OwnGrowth> tests, ToIntFunction<OwnGrowth> direction) {
+            int[] directions = tests.stream().mapToInt(direction).toArray();
+            return new Moves(
+                    (int) Arrays.stream(directions).filter(each -> each > 0).count(),
+                    (int) Arrays.stream(directions).filter(each -> each < 0).count());
+        }
+    }
+
+    /**
+     * @param unaffected the tests that ran no changed code
+     * @param wholeSuite whether every test of the baseline ran
+     */
+    NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
+        this.wholeSuite = wholeSuite;
+        this.unaffected = unaffected.size();
+        this.othersBeyondLimits = Moves.of(unaffected, NoiseFilter::beyondLimits);
+        this.othersSlightly = Moves.of(unaffected, NoiseFilter::slightly);
+        this.grownOthers = unaffected.stream()
+                .filter(test -> !test.grown().isEmpty())
+                .map(OwnGrowth::method)
+                .toList();
+    }
+
     boolean confirms(Suspect suspect) {
         List<OwnGrowth> tests = suspect.tests();
         List<OwnGrowth> grown = suspect.grown();
@@ -26,43 +56,33 @@ record NoiseFilter(List<OwnGrowth> unaffected, boolean wholeSuite) {
         double minRate = !wholeSuite && grown.stream().allMatch(OwnGrowth::hasMoreOneTimeWork)
                 ? CHANCE_GROWTH_PERCENT / 100.0
                 : 0;
-        double rate = Math.max(minRate, noiseRate(tests, NoiseFilter::beyondLimits));
-        int rose = count(tests, NoiseFilter::slightly, 1);
+        double rate = Math.max(
+                minRate, noiseRate(tests.size(), Moves.of(tests, NoiseFilter::beyondLimits), othersBeyondLimits));
+        Moves slight = Moves.of(tests, NoiseFilter::slightly);
+        int rose = slight.rose();
         if (rate > 0 && !heavier && 2 * rose <= tests.size()) {
             // noise clusters in the tests of one feature, so its rate alone cannot implicate code that looks no heavier
             return false;
         }
         return isSignificant(grown.size(), tests.size(), rate)
-                || isSignificant(rose, tests.size(), Math.max(minRate, noiseRate(tests, NoiseFilter::slightly)));
+                || isSignificant(
+                        rose, tests.size(), Math.max(minRate, noiseRate(tests.size(), slight, othersSlightly)));
     }
 
     /** Whether this is the only unaffected test that has grown, and they are so many that one is expected by chance. */
     boolean isLoneOutlier(OwnGrowth test) {
-        List<MethodKey> grown = unaffected.stream()
-                .filter(other -> !other.grown().isEmpty())
-                .limit(2)
-                .map(OwnGrowth::method)
-                .toList();
-        return grown.equals(List.of(test.method())) && unaffected.size() * CHANCE_GROWTH_PERCENT >= 100;
+        return grownOthers.equals(List.of(test.method())) && unaffected * CHANCE_GROWTH_PERCENT >= 100;
     }
 
     /**
      * The share of a suspect's tests that would rise without any change. Noise makes about as many tests fall as rise. This
      * is the highest of three estimates: from the suspect's tests, from the unaffected ones, and from both.
-     *
-     * @param direction is 1 for a test that rose, -1 for one that fell, and else 0
      */
-    private double noiseRate(List<OwnGrowth> tests, ToIntFunction<OwnGrowth> direction) {
-        double fell = count(tests, direction, -1);
-        double othersRose = count(unaffected, direction, 1);
-        double both = (fell + othersRose + count(unaffected, direction, -1)) / (tests.size() + 2 * unaffected.size());
-        return Math.max(both, Math.max(fell / tests.size(), othersRose / (unaffected.size() + 1)));
-    }
-
-    private static int count(List<OwnGrowth> tests, ToIntFunction<OwnGrowth> direction, int wanted) {
-        return (int) tests.stream()
-                .filter(test -> direction.applyAsInt(test) == wanted)
-                .count();
+    private double noiseRate(int tests, Moves own, Moves others) {
+        double fell = own.fell();
+        double othersRose = others.rose();
+        double both = (fell + othersRose + others.fell()) / (tests + 2 * unaffected);
+        return Math.max(both, Math.max(fell / tests, othersRose / (unaffected + 1)));
     }
 
     private static int beyondLimits(OwnGrowth test) {

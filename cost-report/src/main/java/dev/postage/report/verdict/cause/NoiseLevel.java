@@ -17,7 +17,11 @@ import dev.postage.report.verdict.JudgedTest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.DoubleStream;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +35,21 @@ final class NoiseLevel {
     /** The own cost of the baseline's entries whose tests did not run. */
     private final Map<String, Counts> absent = new HashMap<>();
 
-    private final Map<MetricId, Double> levels = new HashMap<>();
+    private final Map<MetricId, Savings> savings = new HashMap<>();
+
+    /**
+     * How much less the tests cost in one metric than in the baseline, each over all its runs. A test that did not run saves its whole cost.
+     *
+     * @param ofCompared of the tests that ran
+     * @param withOneTimeWork the largest saving of one that also has less one-time work
+     * @param ofAbsent of the tests that did not run
+     * @param clear of both kinds, without jitter
+     */
+    private record Savings(
+            NavigableSet<Double> ofCompared,
+            double withOneTimeWork,
+            NavigableSet<Double> ofAbsent,
+            NavigableSet<Double> clear) {}
 
     NoiseLevel(SavedSuite baseline, List<JudgedTest> tests) {
         code = baseline.code();
@@ -52,8 +70,8 @@ final class NoiseLevel {
      */
     boolean isFarExceededBy(OwnGrowth test, double least) {
         return test.grown().stream().map(check -> check.limit().measure().id()).anyMatch(metric -> {
-            double noise =
-                    levels.computeIfAbsent(metric, key -> savings(key).max().orElse(0));
+            NavigableSet<Double> clear = savings(metric).clear();
+            double noise = clear.isEmpty() ? 0 : clear.last();
             return test.knows(metric)
                     && (test.growth(metric) * test.runs() > INHERITED_WORK_FACTOR * noise
                             || doesNewWork(test, metric)
@@ -72,21 +90,19 @@ final class NoiseLevel {
         return test.grown().stream().map(check -> check.limit().measure().id()).allMatch(metric -> {
             double growth = test.growth(metric) * test.runs();
             boolean first = test.hasMoreOneTimeWork();
-            return compared.stream()
-                            .anyMatch(other -> other.knows(metric)
-                                    && covers(
-                                            -other.growth(metric) * other.runs(),
-                                            growth,
-                                            first && other.oneTimeGrowth() < 0))
-                    || ((first || !callsMore)
-                            && absent.values().stream()
-                                    .anyMatch(cost -> covers((double) metric.of(cost), growth, first)));
+            Savings saved = savings(metric);
+            return hasSimilar(saved.ofCompared(), growth)
+                    || (first
+                            && (saved.withOneTimeWork() > growth
+                                    || saved.ofAbsent().higher(growth) != null))
+                    || ((first || !callsMore) && hasSimilar(saved.ofAbsent(), growth));
         });
     }
 
-    private static boolean covers(double saving, double growth, boolean orMore) {
-        return Math.abs(saving - growth) <= growth * NoiseThresholds.MOVED_WORK_PERCENT / 100
-                || (orMore && saving > growth);
+    private static boolean hasSimilar(NavigableSet<Double> savings, double growth) {
+        return Stream.of(savings.floor(growth), savings.ceiling(growth))
+                .filter(Objects::nonNull)
+                .anyMatch(saving -> Math.abs(saving - growth) <= growth * NoiseThresholds.MOVED_WORK_PERCENT / 100);
     }
 
     /** A test cannot inherit more of a method's work than all tests together used to do. */
@@ -107,20 +123,34 @@ final class NoiseLevel {
         double growth = test.growth(metric) * test.runs();
         return test.relativeGrowth(metric) >= HUGE_GROWTH_FACTOR
                 && !test.hasMoreOneTimeWork()
-                && savings(metric)
-                        .noneMatch(
-                                work -> growth <= INHERITED_WORK_FACTOR * work && work <= SIMILAR_WORK_FACTOR * growth);
+                && Stream.ofNullable(savings(metric).clear().floor(SIMILAR_WORK_FACTOR * growth))
+                        .noneMatch(work -> growth <= INHERITED_WORK_FACTOR * work);
     }
 
-    /**
-     * How much less each test costs than in the baseline, over all its runs. A test that did not run saves its whole
-     * cost.
-     */
-    private DoubleStream savings(MetricId metric) {
-        DoubleStream falls = compared.stream()
-                // the jitter of one huge test would otherwise cover for all the others
-                .filter(test -> test.knows(metric) && test.relativeGrowth(metric) <= -JITTER_PERCENT / 100.0)
-                .mapToDouble(test -> -test.growth(metric) * test.runs());
-        return DoubleStream.concat(falls, absent.values().stream().mapToDouble(metric::of));
+    private Savings savings(MetricId metric) {
+        return savings.computeIfAbsent(metric, this::findSavings);
+    }
+
+    private Savings findSavings(MetricId metric) {
+        List<OwnGrowth> known =
+                compared.stream().filter(test -> test.knows(metric)).toList();
+        Function<OwnGrowth, Double> saving = test -> -test.growth(metric) * test.runs();
+        NavigableSet<Double> ofAbsent = absent.values().stream()
+                .map(cost -> (double) metric.of(cost))
+                .collect(Collectors.toCollection(TreeSet::new));
+        NavigableSet<Double> clear = new TreeSet<>(ofAbsent);
+        // the jitter of one huge test would otherwise cover for all the others
+        known.stream()
+                .filter(test -> test.relativeGrowth(metric) <= -JITTER_PERCENT / 100.0)
+                .map(saving)
+                .forEach(clear::add);
+        return new Savings(
+                known.stream().map(saving).collect(Collectors.toCollection(TreeSet::new)),
+                known.stream()
+                        .filter(test -> test.oneTimeGrowth() < 0)
+                        .map(saving)
+                        .reduce(Double.NEGATIVE_INFINITY, Math::max),
+                ofAbsent,
+                clear);
     }
 }

@@ -20,7 +20,9 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -32,18 +34,24 @@ final class RequestNoise {
     private static final String WAITS = MetricType.WAITS.key();
 
     private final List<JudgedTest> rows;
-    private final List<JudgedTest> newOrEditedTests;
+    private final boolean anyTestEdited;
+    private final boolean anyClientEdited;
     private final boolean allTestsRan;
+
+    /** What the first runs of all rows have saved, by metric and by whether the row in question is warm. */
+    private final Map<Map.Entry<MetricId, Boolean>, Long> savings = new HashMap<>();
 
     RequestNoise(Evidence evidence, JudgedSuite suite) {
         SavedSuite baseline = evidence.baseline();
         this.rows = suite.tests();
         this.allTestsRan =
                 baseline.absentFrom(suite.cost()).stream().noneMatch(entry -> baseline.kind(entry) == RowKind.TEST);
-        this.newOrEditedTests = rows.stream()
+        List<JudgedTest> newOrEdited = rows.stream()
                 .filter(test -> test.cost().row().kind() == RowKind.TEST)
                 .filter(test -> !test.comparesOwnCost() || evidence.isEdited(OwnGrowth.of(test)))
                 .toList();
+        this.anyTestEdited = !newOrEdited.isEmpty();
+        this.anyClientEdited = newOrEdited.stream().anyMatch(RequestNoise::mayBeClient);
     }
 
     /** @param heavier whether the suspected code visibly does more than before */
@@ -81,8 +89,7 @@ final class RequestNoise {
     }
 
     private boolean hasSameClients(OwnGrowth row) {
-        return newOrEditedTests.stream()
-                .noneMatch(test -> row.test().cost().row().nested() || mayBeClient(test));
+        return !(row.test().cost().row().nested() ? anyTestEdited : anyClientEdited);
     }
 
     private static boolean mayBeClient(JudgedTest test) {
@@ -131,14 +138,18 @@ final class RequestNoise {
         if (!allTestsRan && !warm) {
             return true;
         }
-        long saved = rows.stream()
+        long saved = savings.computeIfAbsent(Map.entry(metric, warm), any -> savingOfFirstRuns(metric, warm));
+        return SIMILAR_WORK_FACTOR * (double) saved >= row.growth(metric) * row.runs();
+    }
+
+    private long savingOfFirstRuns(MetricId metric, boolean warm) {
+        return rows.stream()
                 .filter(other -> !other.cost().isHandler())
                 // the cost of a test that polls falls by chance
                 .filter(other -> other.cost().row().isRequest()
                         || (!warm && other.cost().first().total().extra(WAITS) == 0))
                 .mapToLong(other -> savingOfFirstRun(other, metric))
                 .sum();
-        return SIMILAR_WORK_FACTOR * (double) saved >= row.growth(metric) * row.runs();
     }
 
     private static long savingOfFirstRun(JudgedTest row, MetricId metric) {

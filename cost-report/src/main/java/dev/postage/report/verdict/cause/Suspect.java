@@ -12,27 +12,22 @@ import java.util.stream.Stream;
  * without its callees, but most growth is in callees, so the best evidence is which tests grew.
  *
  * @param tests those that it can affect and that the baseline has
+ * @param grown those of its tests that break a limit on growth
  * @param ran whether any of them executed it
  * @param selfGrowth how much more it costs without its callees; empty unless the same tests ran as in the baseline
  */
-record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<Counts> selfGrowth) {
-
-    /** Those of its tests that break a limit on growth. */
-    List<OwnGrowth> grown() {
-        return tests.stream().filter(test -> !test.grown().isEmpty()).toList();
-    }
+record Suspect(
+        CodeChange change, List<OwnGrowth> tests, List<OwnGrowth> grown, boolean ran, Optional<Counts> selfGrowth) {
 
     /** Whether half of the growth is in the method itself, or it visibly does more and most of its tests grew. */
     boolean isEvident() {
-        List<OwnGrowth> grown = grown();
         return accountsFor(grown, 0.5) || (isHeavier(grown) && 2 * grown.size() > tests.size());
     }
 
     /** Whether it has a part in its tests' growth, even if another change gets the blame. A new method counts as part of its caller. */
     boolean contributes() {
-        List<OwnGrowth> grown = grown();
         boolean edited = isEditedMainCode();
-        boolean doubled = selfGrowth.isPresent() && Blame.hasDoubled(change, selfGrowth.get());
+        boolean doubled = selfGrowth.isPresent() && Lead.hasDoubled(change, selfGrowth.get());
         return (edited && ran && (doubled || isEvident()))
                 || (change.kind() == CodeChange.Kind.LIBRARY && ran && isEvident())
                 || (edited && accountsFor(grown, 0.05));
@@ -49,8 +44,7 @@ record Suspect(CodeChange change, List<OwnGrowth> tests, boolean ran, Optional<C
 
     /** Whether most of several tests grew, or its own cost in this one is enough to be half of that test's growth. */
     boolean showsIn(OwnGrowth test, Counts selfCost) {
-        long grown = grown().size();
-        return (grown > 1 && 2 * grown > tests.size())
+        return (grown.size() > 1 && 2 * grown.size() > tests.size())
                 || share(selfGrowth.orElse(selfCost).combine(selfCost, Math::min), List.of(test)) >= 0.5;
     }
 

@@ -11,11 +11,11 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.Waiver;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,7 +96,7 @@ final class TestRules {
                 blameIf(outgrewItsEditInOldBaseline(test), () -> reach.declarationsUsedBy(test));
             case EDITED -> waiveIf(evidence.isEdited(test), Waiver.OTHER_TEST);
             case STRAY_OBJECTS -> waiveIf(allocatesMoreByChance(test), Waiver.UNEXPLAINED);
-            case CONFIRMED_CHANGE -> blameIf(!Collections.disjoint(confirmed, ran.get()), ran);
+            case CONFIRMED_CHANGE -> blameIf(ran.get().stream().anyMatch(confirmed::contains), ran);
             case NEW_WORK -> blameIf(gainedWorkThatNoTestLost(test), ran);
             case BEYOND_NOISE -> blameIf(evidence.noise().isFarExceededBy(test, 0), ran);
             case LONE_OUTLIER -> waiveIf(isLoneOutlier(test), Waiver.OUTLIER);
@@ -172,11 +172,12 @@ final class TestRules {
     }
 
     private Map<CodeChange, Suspect> suspectsOf(List<OwnGrowth> witnesses) {
+        Function<CodeChange, Suspect> suspect = evidence.suspectsAmong(witnesses);
         return witnesses.stream()
                 .filter(test -> !test.grown().isEmpty())
                 .flatMap(test -> evidence.changesReaching(test).stream())
                 .distinct()
-                .collect(Collectors.toUnmodifiableMap(change -> change, change -> evidence.suspect(change, witnesses)));
+                .collect(Collectors.toUnmodifiableMap(change -> change, suspect));
     }
 
     private Set<CodeChange> confirmedSuspects() {

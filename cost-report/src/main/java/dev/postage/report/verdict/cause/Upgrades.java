@@ -38,11 +38,13 @@ record Upgrades(Evidence evidence) {
                 .sorted(Comparator.comparingDouble(row -> -row.largestGrowth()))
                 .toList();
         String family = family(parts.get(0).change());
+        Map<CodeChange, Long> mentions = parts.stream()
+                .flatMap(part -> suspects(part).distinct())
+                .collect(Collectors.groupingBy(change -> change, Collectors.counting()));
         List<CodeChange> changes = parts.stream()
                 .flatMap(Upgrades::suspects)
                 .distinct()
-                .filter(change -> family(change).equals(family)
-                        || parts.stream().allMatch(part -> suspects(part).anyMatch(change::equals)))
+                .filter(change -> family(change).equals(family) || mentions.get(change) == parts.size())
                 .toList();
         CodeChange leader = leader(
                 changes.stream()
