@@ -126,7 +126,11 @@ final class BaselineReader {
     private SortedMap<String, Recorded> entries(Predicate<Map<String, String>> hadUnit) {
         SortedMap<String, Recorded> entries = new TreeMap<>();
         Function<Section, Settings> settings = Settings.reader(shared, columns);
-        scenarios.forEach((name, section) -> entries.put(name, new EntryReader(section, settings).read()));
+        // frees each section's lines as its entry is made
+        while (!scenarios.isEmpty()) {
+            String name = scenarios.firstKey();
+            entries.put(name, new EntryReader(scenarios.remove(name), settings).read());
+        }
         // the unit is the last line of a file, so any cut loses it
         entries.forEach((name, entry) -> {
             Map<String, String> conditions = entry.fingerprint().entries();
@@ -147,6 +151,9 @@ final class BaselineReader {
         } else if (line.text().equals(BaselineWriter.SHARED)) {
             current = shared;
         } else if (fields.word().equals("scenario")) {
+            if (!current.equals(shared)) {
+                current.close();
+            }
             current = new Section(line);
             Section earlier = scenarios.putIfAbsent(fields.rest(), current);
             if (earlier != null) {

@@ -48,7 +48,7 @@ final class Section {
 
     private final Line heading;
     private final Map<String, List<Line>> byKind = new HashMap<>();
-    private final Map<String, Line> byKey = new HashMap<>();
+    private Map<String, Line> byKey = new HashMap<>();
     private Line last;
 
     Section(Line heading) {
@@ -85,8 +85,13 @@ final class Section {
         if (earlier != null) {
             throw line.repeats(key.toString(), earlier);
         }
-        byKind.computeIfAbsent(kind, absent -> new ArrayList<>()).add(line);
+        byKind.computeIfAbsent(kind.intern(), absent -> new ArrayList<>(1)).add(line);
         last = line;
+    }
+
+    /** Frees what only {@link #add} needs, which is much for thousands of sections. No line may follow. */
+    void close() {
+        byKey = Map.of();
     }
 
     boolean isEmpty() {

@@ -25,6 +25,8 @@ public record Amounts(
         Amount blocks,
         Amount bytes,
         @JsonProperty("metrics") @OmittedIfEmpty SortedMap<String, Amount> extra) {
+    private static final Amount ZERO = new Amount(0, 1);
+
     /** @throws IllegalArgumentException if a label does not name a metric */
     public Amounts {
         extra = Collections.unmodifiableSortedMap(new TreeMap<>(extra));
@@ -48,12 +50,17 @@ public record Amounts(
     /** The amounts of the standard metrics and of the extra ones in the list. */
     static Amounts each(List<MetricId> metrics, Function<MetricId, Amount> amount) {
         TreeMap<String, Amount> extra = new TreeMap<>();
-        MetricId.extras(metrics).forEach(metric -> extra.put(metric.label(), amount.apply(metric)));
+        MetricId.extras(metrics).forEach(metric -> extra.put(metric.label(), shared(amount.apply(metric))));
         return new Amounts(
                 amount.apply(Metric.INSTRUCTIONS), amount.apply(Metric.BLOCKS), amount.apply(Metric.BYTES), extra);
     }
 
     /** The steady cost per message of a measurement. */
+    /** Most metrics are zero in most of a suite's thousands of tests. */
+    private static Amount shared(Amount amount) {
+        return amount.equals(ZERO) ? ZERO : amount;
+    }
+
     static Amounts steady(Figures figures) {
         return each(figures.metrics(), figures::steady);
     }

@@ -123,7 +123,8 @@ public final class CountsDecoder {
                 String key = isWork(label)
                         ? Items.key(TimeEstimate.WORK, TimeEstimate.UNPRICED + count.item())
                         : Items.key(label, count.item());
-                items.merge(key, scaled(count.metric(), count.value()), Math::addExact);
+                // thousands of tests have the same items
+                items.merge(key.intern(), scaled(count.metric(), count.value()), Math::addExact);
             }
         }
         return new Counts(0, 0, 0, items);

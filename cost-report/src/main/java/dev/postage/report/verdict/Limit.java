@@ -6,7 +6,9 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.size.Complexity;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
 public record Limit(Measure measure, Bound bound, Origin origin, Optional<Complexity> complexity) {
     /** The bound of a limit on complexity, which allows any amount. */
     public static final Bound UNBOUNDED = new Bound.AtMost(BigDecimal.valueOf(Long.MAX_VALUE));
+
+    /** All tests of a suite share the same few default limits. */
+    private static final Map<DefaultLimit, Limit> DEFAULTS = new ConcurrentHashMap<>();
 
     /** A limit on the amount. */
     public Limit(Measure measure, Bound bound, Origin origin) {
@@ -57,10 +62,12 @@ public record Limit(Measure measure, Bound bound, Origin origin, Optional<Comple
     /** The default limits of a baseline entry, as limits. */
     public static List<Limit> of(List<DefaultLimit> defaults) {
         return defaults.stream()
-                .map(limit -> new Limit(
-                        Measure.steady(limit.metric()),
-                        new Bound.Growth(limit.percent(), limit.floor()),
-                        new Origin.BuiltIn()))
+                .map(each -> DEFAULTS.computeIfAbsent(
+                        each,
+                        limit -> new Limit(
+                                Measure.steady(limit.metric()),
+                                new Bound.Growth(limit.percent(), limit.floor()),
+                                new Origin.BuiltIn())))
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.Attribute;
@@ -29,12 +30,16 @@ final class CanonicalClass extends ClassVisitor {
     private final ClassWriter header;
     private final boolean withCode;
     private final List<Member> members = new ArrayList<>();
+
+    /** The members while the class is being read. Their writers take kilobytes each, so they are not kept. */
+    private final List<Supplier<Member>> copies = new ArrayList<>();
+
     private String name = "";
     private String enclosingMethod = "";
 
-    private record Member(String key, boolean internal, ClassWriter copy) {
+    private record Member(String key, boolean internal, String content) {
         /** The names of all attributes that hold annotations end in the same way. */
-        boolean isExposed(String content) {
+        boolean isExposed() {
             return !internal || content.contains("Annotations");
         }
 
@@ -74,6 +79,8 @@ final class CanonicalClass extends ClassVisitor {
                 return numbered ? SourceNames.stable(text) : text;
             }
         }.accept(canonical, withCode ? ClassReader.SKIP_FRAMES : ClassReader.SKIP_CODE);
+        canonical.copies.forEach(copy -> canonical.members.add(copy.get()));
+        canonical.copies.clear();
         return canonical;
     }
 
@@ -86,9 +93,8 @@ final class CanonicalClass extends ClassVisitor {
         Digest digest = new Digest().text(content(header));
         // the sort is stable, so swapping two lambdas of one method is a change
         for (Member member : sortedMembers()) {
-            String content = content(member.copy());
-            if (withCode || member.isExposed(content)) {
-                digest.text(content);
+            if (withCode || member.isExposed()) {
+                digest.text(member.content());
             }
         }
         return digest;
@@ -104,19 +110,19 @@ final class CanonicalClass extends ClassVisitor {
         Map<String, Integer> namesakes = new HashMap<>();
         for (Member method : members) {
             if (!method.isField()) {
-                String content = content(method.copy());
+
                 Digest digest = new Digest()
                         .text(position())
                         .add(rank)
                         .add(namesakes.merge(method.key(), 1, Integer::sum))
-                        .text(content);
-                parts.add(new MethodCode.Exact(digest.shortHex(), method.isExposed(content)));
+                        .text(method.content());
+                parts.add(new MethodCode.Exact(digest.shortHex(), method.isExposed()));
             }
         }
         Digest rest = new Digest().add(rank).text(content(header));
         sortedMembers().stream()
-                .filter(field -> field.isField() && field.isExposed(content(field.copy())))
-                .forEach(field -> rest.text(content(field.copy())));
+                .filter(field -> field.isField() && field.isExposed())
+                .forEach(field -> rest.text(field.content()));
         parts.add(new MethodCode.Exact(rest.shortHex(), true));
         return parts;
     }
@@ -132,7 +138,7 @@ final class CanonicalClass extends ClassVisitor {
     private ClassWriter member(String key, boolean internal) {
         ClassWriter copy = new ClassWriter(0);
         copy.visit(Opcodes.V17, 0, name, null, null, null);
-        members.add(new Member(key, internal, copy));
+        copies.add(() -> new Member(key, internal, content(copy)));
         return copy;
     }
 

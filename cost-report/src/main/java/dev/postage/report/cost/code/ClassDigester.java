@@ -81,7 +81,8 @@ final class ClassDigester extends ClassVisitor {
 
     @Override
     public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
-        MethodDigester method = new MethodDigester(new MethodKey(className, name, descriptor), access);
+        MethodDigester method =
+                new MethodDigester(new MethodKey(className, name.intern(), descriptor.intern()), access);
         methods.add(method);
         return method;
     }

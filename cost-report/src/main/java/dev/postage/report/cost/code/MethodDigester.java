@@ -56,18 +56,25 @@ final class MethodDigester extends MethodVisitor {
     MethodCode result(String sourceFile, boolean ofTests) {
         targets.forEach(target -> whole.add(positions.getOrDefault(target, -1)));
         List<MethodCode.SourceLine> digested = new ArrayList<>();
-        lines.forEach((number, each) ->
-                digested.add(new MethodCode.SourceLine(number, each.digest().token(), each.calls())));
+        lines.forEach((number, each) -> digested.add(
+                new MethodCode.SourceLine(number, each.digest().token().intern(), compact(each.calls()))));
         return new MethodCode(
                 key,
                 sourceFile,
                 ofTests,
-                whole.hex(),
-                digested,
-                staticsRead,
-                classesUsed,
+                whole.hex().intern(),
+                List.copyOf(digested),
+                compact(staticsRead),
+                compact(classesUsed),
                 expected.found(),
                 Optional.empty());
+    }
+
+    /** Most of these sets are tiny, and a large project has a million. Larger ones must keep their order. */
+    private static Set<String> compact(Set<String> names) {
+        return names.size() > 1
+                ? names
+                : names.isEmpty() ? Set.of() : Set.of(names.iterator().next().intern());
     }
 
     private LineDigest instruction(int opcode, Digest operands) {

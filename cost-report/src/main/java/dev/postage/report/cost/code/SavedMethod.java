@@ -23,6 +23,14 @@ public record SavedMethod(
             .thenComparing(SavedMethod::digest)
             .thenComparing(SavedMethod::exact);
 
+    public SavedMethod {
+        // these repeat across a baseline's many thousand methods
+        name = name.intern();
+        digest = digest.intern();
+        lines = lines.intern();
+        calls = calls.intern();
+    }
+
     static SavedMethod of(MethodCode method, String overload, Optional<Counts> cost) {
         String name = SourceNames.stable(method.key().name());
         String exact = method.exact().map(MethodCode.Exact::digest).orElse("");

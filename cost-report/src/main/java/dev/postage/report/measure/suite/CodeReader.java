@@ -132,7 +132,10 @@ final class CodeReader {
     }
 
     private static MethodKey key(MethodName method) {
-        return new MethodKey(method.className(), method.name(), method.descriptor());
+        return new MethodKey(
+                method.className().intern(),
+                method.name().intern(),
+                method.descriptor().intern());
     }
 
     /** @param candidates for each counts file, the builds that may have written it */

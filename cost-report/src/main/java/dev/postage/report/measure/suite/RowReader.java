@@ -33,12 +33,13 @@ final class RowReader {
     static TestCost read(
             RawCounts counts,
             int point,
+            List<PointCounts> namesakes,
             CountsDecoder decoder,
             Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> names) {
         Optional<CodeCounts.Point> code = counts.code().map(all -> all.points().get(point));
         Function<CodeCounts.Point, TestDetails> details =
                 raw -> names.orElseThrow().apply(counts.points().get(point), raw);
-        TestCost own = row(counts, point, decoder, code.map(details));
+        TestCost own = row(counts, point, namesakes, decoder, code.map(details));
         return code.flatMap(CodeCounts.Point::handedOver)
                 .map(work -> withHandedOver(own, work, details.apply(work.details()), decoder))
                 .orElse(own);
@@ -79,13 +80,16 @@ final class RowReader {
                 Optional.of(own));
     }
 
-    private static TestCost row(RawCounts counts, int point, CountsDecoder decoder, Optional<TestDetails> details) {
+    private static TestCost row(
+            RawCounts counts,
+            int point,
+            List<PointCounts> namesakes,
+            CountsDecoder decoder,
+            Optional<TestDetails> details) {
         PointCounts test = counts.points().get(point);
         RowDetails row = ServiceReader.row(counts, point, decoder);
         MethodKey method = MethodKey.normalised(
-                test.className(),
-                uniqueName(test, counts.points()),
-                test.method().descriptor());
+                test.className(), uniqueName(test, namesakes), test.method().descriptor());
         Counts first = decoder.of(test.first());
         Counts range = Items.removedFrom(first);
         return new TestCost(
@@ -109,14 +113,12 @@ final class RowReader {
     }
 
     /** Spock lets features share a name. All but the first are numbered, so that they do not count as runs of one test. */
-    private static String uniqueName(PointCounts test, List<PointCounts> all) {
+    private static String uniqueName(PointCounts test, List<PointCounts> namesakes) {
         String name = test.sourceName();
         if (name.equals(test.method().name())) {
             return name;
         }
-        long earlier = all.stream()
-                .filter(other ->
-                        other.sourceName().equals(name) && other.className().equals(test.className()))
+        long earlier = namesakes.stream()
                 .map(PointCounts::method)
                 .filter(other -> other.descriptor().equals(test.method().descriptor()))
                 .filter(other -> BY_POSITION.compare(other.name(), test.method().name()) < 0)

@@ -35,6 +35,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -170,9 +171,13 @@ public final class SuiteReader {
     private List<TestCost> addRows(RawCounts counts, CountsDecoder decoder) {
         Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> details =
                 counts.code().map(recorded -> code.add(counts, recorded, decoder));
+        Function<PointCounts, List<String>> name = test -> List.of(test.className(), test.sourceName());
+        Map<List<String>, List<PointCounts>> namesakes =
+                counts.points().stream().collect(Collectors.groupingBy(name));
         List<TestCost> rows = new ArrayList<>();
         for (int i = 0; i < counts.points().size(); i++) {
-            TestCost row = RowReader.read(counts, i, decoder, details);
+            TestCost row = RowReader.read(
+                    counts, i, namesakes.get(name.apply(counts.points().get(i))), decoder, details);
             rows.add(row);
             runsInPaths.merge(
                     row.method(),

@@ -15,11 +15,14 @@ import dev.postage.report.verdict.HandlerLimits;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.SuiteGaps;
 import dev.postage.report.verdict.Verdict;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,9 +38,15 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
         List<Fingerprint.Difference> differences = differences(suite);
         Optional<SavedSuite> comparable = baseline.filter(saved -> differences.isEmpty());
         List<ScopedLimit> ofEndpoints = limitsOfEndpoints(suite);
+        // most checks find no SQL or I/O on either side, and one instance serves them all
+        Map<LimitCheck, LimitCheck> idle = new HashMap<>();
         List<JudgedTest> tests = suite.tests().stream()
                 .map(test -> JudgedTest.unchecked(test, comparable))
                 .map(test -> test.checked(limits(test, suite.metrics(), ofEndpoints)))
+                .map(test -> test.with(test.checks().stream()
+                        .map(check ->
+                                check.actual().difference() == 0 ? idle.computeIfAbsent(check, same -> same) : check)
+                        .toList()))
                 .toList();
         return new JudgedSuite(
                 suite,
