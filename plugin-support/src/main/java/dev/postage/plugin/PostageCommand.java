@@ -74,8 +74,12 @@ public record PostageCommand(Path jar, Path directory, BuildLog log) {
     private Process start(List<String> arguments, Map<String, String> overrides) throws PostageException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         // The command mostly waits for measured JVMs, and the optimising compiler would take processor time from them.
-        List<String> command =
-                new ArrayList<>(List.of(java.toString(), "-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
+        List<String> command = new ArrayList<>(List.of(java.toString(), "-XX:TieredStopAtLevel=1"));
+        String options = System.getenv().getOrDefault("POSTAGE_OPTS", "").strip();
+        if (!options.isEmpty()) {
+            command.addAll(List.of(options.split("\\s+", -1)));
+        }
+        command.addAll(List.of("-jar", jar.toString()));
         arguments.forEach(argument -> command.add(File.separatorChar == '/' ? argument : quotedForWindows(argument)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);

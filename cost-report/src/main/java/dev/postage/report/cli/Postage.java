@@ -44,7 +44,7 @@ final class Postage implements Runnable {
      * @return the exit code
      */
     static int execute(Console console, Cleanup cleanup, String... arguments) {
-        int code = executed(console, cleanup, arguments);
+        int code = MemoryGuard.run(console, () -> executed(console, cleanup, arguments));
         // a PrintStream swallows its errors
         console.summary().print(console.out().checkError() ? ExitCode.FAILED.code() : code);
         if (!console.out().checkError()) {

@@ -47,8 +47,8 @@ public final class TextFile {
     /** The error for a file whose content did not fit into the heap. */
     public static IOException tooLargeForHeap(Path file, OutOfMemoryError e) {
         return new IOException(
-                file + " is too large for a heap of " + Runtime.getRuntime().maxMemory() / MB
-                        + " MB. If it is the right file, give Postage more memory, for example with JAVA_TOOL_OPTIONS=-Xmx4g",
+                "Postage itself ran out of memory while reading " + file + ": if that is the right file, "
+                        + OwnHeap.remedy(),
                 e);
     }
 

@@ -64,6 +64,6 @@ final class TextFileTest {
         Path file = Files.createFile(folder.resolve("a.txt"));
         assertThatThrownBy(() -> TextFile.parse(file, text -> new long[Integer.MAX_VALUE]))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith(file + " is too large for a heap of ");
+                .hasMessageStartingWith("Postage itself ran out of memory while reading " + file);
     }
 }

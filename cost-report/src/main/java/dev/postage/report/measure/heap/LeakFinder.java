@@ -28,7 +28,7 @@ public final class LeakFinder {
     private static final double MIN_TOTAL_SHARE = 0.2;
 
     private static final String MORE_MEMORY =
-            "Use fewer messages, or give Postage more memory with -Xmx in JAVA_TOOL_OPTIONS";
+            "Use fewer messages, or give Postage more memory with -Xmx in POSTAGE_OPTS";
 
     private final long messages;
     private final long maxDumpBytes;
