@@ -92,6 +92,8 @@ runs:
         fi
         printf 'exit-code=%s\nresults=%s\n' "$code" "$results" >>"$GITHUB_OUTPUT"
         if [ -d "${CACHE:-}" ]; then
+          # no later job can use the kept reports, which would make every job save the cache again
+          rm -rf "$CACHE/reports"
           # a saved cache cannot be replaced, so its key names its content
           sum=$(cd "$CACHE" && find . -type f -exec cksum {} + | sort | cksum) || exit 0
           echo "cache-content=${sum%% *}" >>"$GITHUB_OUTPUT"

@@ -46,8 +46,14 @@ record PostageJar(Path folder) {
                 .redirectOutput(printed.toFile());
         builder.environment().putAll(environment);
         int exit = builder.start().waitFor();
-        String text = Files.readString(printed, StandardCharsets.UTF_8);
+        String text = unwrapped(Files.readString(printed, StandardCharsets.UTF_8));
         assertThat(exit).as(text).isEqualTo(expectedExit);
         return text;
+    }
+
+    /** Joins the lines of each sentence that was wrapped, so that a test need not know where it breaks. */
+    private static String unwrapped(String text) {
+        String joined = text.replaceAll("(?m)^(( *)\\S(?:(?!  ).){79,})\\R\\2 {4}(?=\\S)(?!.*  )", "$1 ");
+        return joined.equals(text) ? text : unwrapped(joined);
     }
 }

@@ -75,8 +75,14 @@ record GradleBuild(String executable, Path folder, Path userHome, Map<String, St
         builder.environment().put("GRADLE_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         builder.environment().putAll(environment);
         int exitCode = builder.start().waitFor();
-        String output = Files.readString(log);
+        String output = unwrapped(Files.readString(log));
         assertThat(exitCode).as(output).isEqualTo(expectedExitCode);
         return output;
+    }
+
+    /** Joins the lines of each sentence that was wrapped, so that a test need not know where it breaks. */
+    private static String unwrapped(String text) {
+        String joined = text.replaceAll("(?m)^(( *)\\S(?:(?!  ).){79,})\\R\\2 {4}(?=\\S)(?!.*  )", "$1 ");
+        return joined.equals(text) ? text : unwrapped(joined);
     }
 }

@@ -88,6 +88,7 @@ final class ComparisonOptions {
 
     DocumentWriter writer(Console console) {
         return verbose.writer(console)
+                .keepingResult()
                 .withoutSource(noSource)
                 .to(Format.JSON, json)
                 .to(Format.MARKDOWN, markdown)

@@ -66,9 +66,8 @@ public final class ConfigurationStarter {
         new DocumentWriter(console, false).print(ReportDocument.of(report), false);
         if (!report.results().stream()
                 .allMatch(result -> result instanceof Judged judged && judged.verdict() instanceof Verdict.Pass)) {
-            console.err()
-                    .println("postage: " + FILE
-                            + " was not written, because these counts are not a reliable basis for limits: see above");
+            console.note(
+                    FILE + " was not written, because these counts are not a reliable basis for limits: see above");
             return report.exitCode().code();
         }
         StarterConfiguration starter = new StarterConfiguration(
@@ -80,9 +79,8 @@ public final class ConfigurationStarter {
         console.err().println("Wrote " + FILE + ". Run 'postage check' to check its limits.");
         List<String> variables = starter.variables();
         if (!variables.isEmpty()) {
-            console.err()
-                    .println("Values that could be secrets were left out. First export " + String.join(", ", variables)
-                            + ", or write the harmless ones into the file.");
+            console.say("Values that could be secrets were left out. First export " + String.join(", ", variables)
+                    + ", or write the harmless ones into the file.");
         }
         return ExitCode.WITHIN_LIMITS.code();
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -84,7 +85,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
             err.println("To select a scenario, use --scenario NAME.");
         }
         if (failure instanceof UnmatchedArgumentException) {
-            err.println("Valid options are " + String.join(", ", options(command)) + ".");
+            console.say("Valid options are " + String.join(", ", options(command)) + ".");
             for (String synopsis : command.getCommandSpec().usageMessage().customSynopsis()) {
                 err.println("Usage: " + synopsis.strip());
             }
@@ -103,6 +104,11 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
 
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult arguments) {
+        Optional<OutOfMemoryError> exhausted = MemoryGuard.causeOf(failure);
+        if (exhausted.isPresent() && !(failure instanceof IOException)) {
+            // another thread's error, which a future has wrapped
+            throw exhausted.get();
+        }
         if (failure instanceof InterruptedException) {
             // a signal is ending the process, and either of two threads may set the exit code
             return INTERRUPTED;

@@ -183,7 +183,22 @@ final class ReadCommand implements Callable<Integer> {
                 savedBaseline.map(Requests::baselineName),
                 strict);
         gate.requireWritable();
+        Result result = check(gate, graph);
+        writer.print(result.report(), all);
+        writer.writeFiles(result.report());
+        if (graph.isPresent()) {
+            graph.get().write(result.suite().orElseThrow()).ifPresent(console::note);
+        }
+        if (savedBaseline.isPresent()) {
+            save(gate, result.suite().orElseThrow());
+        }
+        return result.report().exitCode();
+    }
 
+    /** @param suite only if it is to be drawn or saved, because rendering thousands of tests needs the memory that it takes */
+    private record Result(ReportDocument report, Optional<SuiteCost> suite) {}
+
+    private Result check(SuiteGate gate, Optional<SuiteFlame> graph) throws LimitException, IOException {
         SuiteCost suite;
         JudgedSuite judged;
         try (Progress.Activity activity = console.progress().begin("reading the counts files")) {
@@ -206,25 +221,20 @@ final class ReadCommand implements Callable<Integer> {
                 ? ReportDocument.of(judged, true)
                 : new Account(ReportDocument.of(judged, savedBaseline.isPresent())).settled(requireChecked);
 
-        writer.print(report, all);
-        writer.writeFiles(report);
-        if (graph.isPresent()) {
-            graph.get().write(suite).ifPresent(console::note);
-        }
+        return new Result(report, Optional.of(suite).filter(any -> graph.isPresent() || savedBaseline.isPresent()));
+    }
+
+    private void save(SuiteGate gate, SuiteCost suite) throws IOException {
         long dropped = gate.droppedBySaving(suite);
         if (dropped > 0) {
             console.note(
-                    "dropped from the baseline, because they did not run this time and were recorded under different"
-                            + " conditions: " + dropped);
+                    "dropped from the baseline, because they did not run this time and were recorded under different conditions: "
+                            + dropped);
         }
-        if (savedBaseline.isPresent()) {
-            console.err()
-                    .println(gate.save(suite)
-                            .map(file -> "Saved " + console.directory().relativize(file))
-                            .orElse("postage: baseline " + savedBaseline.get()
-                                    + " was not saved, because the counts are incomplete"));
-        }
-        return report.exitCode();
+        console.say(gate.save(suite)
+                .map(file -> "Saved " + console.directory().relativize(file))
+                .orElse("postage: baseline " + savedBaseline.orElseThrow()
+                        + " was not saved, because the counts are incomplete"));
     }
 
     private void requireNoTime() throws LimitException {

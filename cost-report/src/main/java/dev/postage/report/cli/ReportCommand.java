@@ -3,7 +3,9 @@ package dev.postage.report.cli;
 import dev.postage.report.cli.options.DefaultPage;
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.FlameLinks;
+import dev.postage.report.cli.session.KeptResults;
 import dev.postage.report.cli.session.PageSources;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
@@ -33,10 +35,12 @@ import picocli.CommandLine.Unmatched;
         description = {
             "Writes a self-contained HTML report: the cost per message, where it goes, and what grew.",
             "FILE is a result that another command saved with --json. Without one, it first measures the"
-                    + " scenarios in postage.yaml, or the program after '--'."
+                    + " scenarios in postage.yaml, or the program after '--'.",
+            "With --details, it prints all details of an earlier result instead, and measures nothing."
         },
         customSynopsis = {
             "postage report FILE [OPTIONS]",
+            "       postage report --details [ID|FILE]",
             "       postage report [OPTIONS] [OPTIONS OF check]",
             "       postage report [OPTIONS] [OPTIONS OF count] -- PROGRAM"
         },
@@ -78,6 +82,14 @@ final class ReportCommand implements Callable<Integer> {
     @Option(names = "--no-source", description = PageSources.HELP)
     private boolean noSource;
 
+    @Option(
+            names = "--details",
+            arity = "0..1",
+            paramLabel = "ID|FILE",
+            description =
+                    "Print a result as --verbose does: the one that a report names, a saved one, or else the latest of this folder.")
+    private Optional<String> details = Optional.empty();
+
     @Unmatched
     private List<String> measuring = new ArrayList<>();
 
@@ -88,6 +100,9 @@ final class ReportCommand implements Callable<Integer> {
     @Override
     public Integer call()
             throws ConfigurationException, DocumentException, LaunchException, IOException, InterruptedException {
+        if (details.isPresent()) {
+            return printDetails(details.get());
+        }
         Optional<Path> linked = flames.or(() -> flamesByOldName);
         Optional<Path> folder = linked.map(console.directory()::resolve);
         if (folder.isPresent() && !Files.isDirectory(folder.get())) {
@@ -115,6 +130,21 @@ final class ReportCommand implements Callable<Integer> {
                 page,
                 HtmlReport.render(report, FlameLinks.links(folder, page, report), PageSources.of(console, noSource)));
         console.err().println("Wrote " + output);
+        return report.exitCode();
+    }
+
+    private int printDetails(String name) throws DocumentException, IOException {
+        if (!measuring.isEmpty()
+                || spec.commandLine().getParseResult().matchedOptions().size() > 1) {
+            throw new UsageException("--details only prints an earlier result. Leave out the other arguments");
+        }
+        ReportDocument report = name.matches("[0-9]*")
+                ? new KeptResults(console).find(name)
+                : new ReportFiles(console.directory()).read(Path.of(name));
+        boolean hasLines = report.upgrade().isEmpty()
+                && report.measured().stream()
+                        .anyMatch(measured -> measured.sourceLines().isPresent());
+        new DocumentWriter(console, true).showingLines(hasLines).print(report, false);
         return report.exitCode();
     }
 

@@ -11,6 +11,7 @@ import dev.postage.report.verdict.accept.Excess;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class AcceptedReport {
     private final Acceptor acceptor;
 
     /** The doubled methods that fail by themselves. One that causes a broken limit is decided with that limit. */
-    private final List<ChangedMethod> doubled;
+    private final Set<ChangedMethod> doubled;
 
     /** @param lines the newest first */
     public AcceptedReport(ReportDocument report, List<AcceptLine> lines) {
@@ -39,7 +40,7 @@ public final class AcceptedReport {
                 ofRows.stream().flatMap(each -> each.causes().stream()).collect(Collectors.toSet());
         this.doubled = ChangedMethod.in(report).stream()
                 .filter(method -> method.fails() && !causes.contains(method.cause()))
-                .toList();
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         this.acceptor = new Acceptor(
                 Stream.concat(ofRows.stream(), doubled.stream().map(ChangedMethod::excess)), lines, upgrades(report));
     }

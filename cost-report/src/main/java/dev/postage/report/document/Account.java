@@ -112,17 +112,15 @@ public record Account(ReportDocument report) {
                                 cost.before().isPresent() && cost.after().calls() > 0))
                 .map(method -> method.code().key())
                 .collect(Collectors.toSet());
+        Set<String> blamed = report.measured().stream()
+                .flatMap(measured -> measured.culprits().lines().stream())
+                .map(line -> line.className() + "#" + line.method())
+                .collect(Collectors.toSet());
         return methods(method -> !checked.contains(method.code())
                 && !compared.contains(method.code().key())
                 && !inScenarios.contains(method.code().key())
-                && !isBlamedInAScenario(method.code().key()));
-    }
-
-    private boolean isBlamedInAScenario(MethodKey method) {
-        return report.measured().stream()
-                .flatMap(measured -> measured.culprits().lines().stream())
-                .anyMatch(line -> line.className().equals(method.className())
-                        && line.method().equals(method.name()));
+                && !blamed.contains(method.code().key().className() + "#"
+                        + method.code().key().name()));
     }
 
     private List<ChangedCode> methods(Predicate<Checked.Method> chosen) {

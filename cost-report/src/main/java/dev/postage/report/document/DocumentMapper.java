@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
@@ -22,6 +21,9 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.postage.report.cost.Cause;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -45,16 +47,25 @@ final class DocumentMapper {
     private record SuiteFile(int schema, @JsonUnwrapped TestSuite suite) {}
 
     static String write(ReportDocument document) {
+        StringWriter text = new StringWriter();
+        try {
+            write(document, text);
+        } catch (IOException e) {
+            throw new IllegalStateException("could not write the JSON tree to a string", e);
+        }
+        return text.toString();
+    }
+
+    static void write(ReportDocument document, Writer out) throws IOException {
         boolean oneSuite = document.hasOnlySuites()
                 && document.suites().size() == 1
                 && document.suites().get(0).label().isEmpty();
         Object root =
                 oneSuite ? new SuiteFile(document.schema(), document.suites().get(0)) : document;
-        try {
-            return JSON.writer(printer(document)).writeValueAsString(root) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not write the JSON tree to a string", e);
-        }
+        JSON.writer(printer(document))
+                .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .writeValue(out, root);
+        out.write("\n");
     }
 
     /** Indentation would double the size of a large suite, so that gets one line for each element of an array. */

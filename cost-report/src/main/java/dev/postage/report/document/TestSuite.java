@@ -232,14 +232,13 @@ public record TestSuite(
         return limits.stream().filter(check -> check.outcome() == outcome).toList();
     }
 
-    /** The limits that the tests of a cause break, or that those of a notice exceed without failing. */
-    public List<Check> exceeded(Cause cause) {
-        Set<TestName> names = Set.copyOf(cause.tests());
-        boolean notice = notices.contains(cause);
+    /** For each test, the limits that it breaks, or those that it exceeds without failing. */
+    public Map<TestName, List<Check>> exceeded(boolean failing) {
         return limits.stream()
-                .filter(check -> notice ? check.waiver().isPresent() : check.outcome() == LimitCheck.Outcome.BROKEN)
-                .filter(check -> names.contains(check.test()))
-                .toList();
+                .filter(check -> failing
+                        ? check.outcome() == LimitCheck.Outcome.BROKEN
+                        : check.waiver().isPresent())
+                .collect(Collectors.groupingBy(Check::test));
     }
 
     /** What its check covered. */

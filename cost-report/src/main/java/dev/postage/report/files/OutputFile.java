@@ -49,6 +49,15 @@ public final class OutputFile {
         write(file, out -> out.write(text));
     }
 
+    /**
+     * The same for bytes.
+     *
+     * @throws IOException if the file cannot be written
+     */
+    public static void write(Path file, byte[] bytes) throws IOException {
+        writeBytes(file, out -> out.write(bytes));
+    }
+
     /** Writes the bytes of another file. */
     public static void copy(Path source, Path file) throws IOException {
         writeBytes(file, out -> Files.copy(source, out));

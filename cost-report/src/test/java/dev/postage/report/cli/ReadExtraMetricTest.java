@@ -32,7 +32,7 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
         Golden.matches(
                 "cli/read-calls.txt",
                 read(3, "--baseline", "main", "--limit", growth, "--json", "x.json")
-                        .out());
+                        .rawOut());
         Golden.matches("cli/read-calls.json", text("x.json"));
         assertThat(run(3, "merge", "x.json").out()).contains("+50.0 %");
         assertThat(read(4, "--baseline", "without", "--limit", growth).out())

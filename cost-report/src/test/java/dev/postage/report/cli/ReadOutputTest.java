@@ -29,7 +29,7 @@ final class ReadOutputTest extends ReadCommandFixture {
         Path stored = STORED.resolve("bcf328e.json").toAbsolutePath();
 
         Golden.matches(
-                "cli/read-merged-old.txt", run(3, "merge", stored.toString()).out());
+                "cli/read-merged-old.txt", run(3, "merge", stored.toString()).rawOut());
         run(3, "report", "--json", stored.toString());
         assertThat(text("report.html")).contains("Suite.repeats", "1 fail");
     }
@@ -47,7 +47,7 @@ final class ReadOutputTest extends ReadCommandFixture {
         write("two.counts", "17.0.15+6", List.of(), again(640), once("<b>isNew", "()V", 5));
 
         String table = read(3, "--baseline", "main", "--json", "x.json", "--markdown", "x.md")
-                .out();
+                .rawOut();
 
         ReportDocument saved = ReportDocument.read(text("x.json"));
         Golden.matches("cli/read-breach.txt", table);
@@ -85,7 +85,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                         "numbers.json",
                         "--chart",
                         "all.svg")
-                .out();
+                .rawOut();
 
         assertThat(table)
                 .startsWith("Broken limits in tests")

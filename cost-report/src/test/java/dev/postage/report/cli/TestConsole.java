@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.launch.Cleanup;
+import dev.postage.report.sample.Printed;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -34,11 +35,23 @@ public final class TestConsole {
         return Postage.execute(console, new Cleanup(), arguments);
     }
 
+    /** Standard output, {@linkplain Printed#unwrapped unwrapped}. */
     public String out() {
+        return Printed.unwrapped(rawOut());
+    }
+
+    /** Standard output with its line breaks. */
+    public String rawOut() {
         return out.toString(StandardCharsets.UTF_8);
     }
 
+    /** Standard error, {@linkplain Printed#unwrapped unwrapped}. */
     public String err() {
+        return Printed.unwrapped(rawErr());
+    }
+
+    /** Standard error with its line breaks. */
+    public String rawErr() {
         return err.toString(StandardCharsets.UTF_8);
     }
 }

@@ -16,6 +16,7 @@ import dev.postage.report.document.format.HtmlReport;
 import dev.postage.report.document.format.JUnitXml;
 import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.sample.Printed;
@@ -257,7 +258,7 @@ final class CommitMessagesTest {
     }
 
     private static String offered(ReportDocument report) {
-        return TerminalReport.render(report, true)
+        return TerminalReport.render(report, true, new Verbosity(true, false))
                 .lines()
                 .filter(line -> line.contains("Postage-Accept: "))
                 .collect(Collectors.joining("\n"));

@@ -3,6 +3,7 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.Main;
+import dev.postage.report.sample.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,6 @@ final class CommandLineProcess {
 
     /** Its standard error so far. */
     String err() throws IOException {
-        return Files.readString(folder.resolve("err"));
+        return Printed.unwrapped(Files.readString(folder.resolve("err")));
     }
 }

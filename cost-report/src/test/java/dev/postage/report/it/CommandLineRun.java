@@ -21,6 +21,7 @@ record CommandLineRun(int exitCode, String out, String err) {
 
     CommandLineRun {
         out = Printed.unwrapped(out);
+        err = Printed.unwrapped(err);
     }
 
     /** What runs on the console. */
@@ -46,7 +47,7 @@ record CommandLineRun(int exitCode, String out, String err) {
         try {
             int exitCode = assertTimeoutPreemptively(Duration.ofMinutes(5), () -> command.exitCode(console));
             assertThat(temporary.toFile().list()).allMatch(name -> name.matches("postage-build-\\d+\\.log"));
-            return new CommandLineRun(exitCode, console.out(), console.err());
+            return new CommandLineRun(exitCode, console.rawOut(), console.rawErr());
         } finally {
             System.setProperty(TEMPORARY, usual);
         }

@@ -53,7 +53,6 @@ final class WasteIT {
                         "Throws and catches NumberFormatException, 4 times per message.",
                         "Waits for a peer in the loop around Wasteful.java:66, 4 times per message.");
         assertThat(out.lines()).hasSizeLessThanOrEqualTo(35);
-        assertThat(out.substring(out.indexOf("Your most")).lines()).allMatch(line -> line.length() <= 120);
     }
 
     private static List<String> marked(String source) {

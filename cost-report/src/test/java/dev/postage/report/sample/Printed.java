@@ -10,12 +10,13 @@ import java.util.List;
 public final class Printed {
     private static final int COLUMNS = 120;
     private static final int HANGING_INDENT = 4;
+    private static final int MIN_FOLDED_ROW = 80;
 
     private Printed() {}
 
-    /** The report as {@code --verbose} prints it. */
+    /** The report as {@code --verbose} prints it, {@linkplain #unwrapped unwrapped}. */
     public static String verbose(ReportDocument report) {
-        return TerminalReport.render(report, false, new Verbosity(true, false));
+        return unwrapped(TerminalReport.render(report, false, new Verbosity(true, false)));
     }
 
     /** Joins the lines of each sentence that was wrapped, so that a test need not know where it breaks. */
@@ -33,10 +34,16 @@ public final class Printed {
     }
 
     private static boolean continues(String start, String line) {
-        boolean inTable = start.strip().contains("  ") || line.strip().contains("  ");
-        return !inTable
-                && indent(line) == indent(start) + HANGING_INDENT
-                && start.length() + line.strip().length() >= COLUMNS;
+        // a row of a table may continue with the rest of a text, but not with further columns; its padding is unknown
+        String next = line.strip();
+        boolean inTable = start.strip().contains("  ");
+        return !next.isEmpty()
+                && !next.contains("  ")
+                && (inTable
+                        ? indent(line) >= indent(start) + HANGING_INDENT
+                                && start.length() >= MIN_FOLDED_ROW
+                                && start.length() + next.length() >= COLUMNS - 10
+                        : indent(line) == indent(start) + HANGING_INDENT && start.length() + next.length() >= COLUMNS);
     }
 
     private static int indent(String line) {

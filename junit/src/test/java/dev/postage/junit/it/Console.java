@@ -86,9 +86,15 @@ record Console(Path project, Map<String, String> environment, String classPath) 
             if (!process.waitFor(MOST_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError("still running after " + MOST_SECONDS + " s: " + Files.readString(out));
             }
-            return new Ended(process.exitValue(), Files.readString(out));
+            return new Ended(process.exitValue(), unwrapped(Files.readString(out)));
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    /** Joins the lines of each sentence that was wrapped, so that a test need not know where it breaks. */
+    private static String unwrapped(String text) {
+        String joined = text.replaceAll("(?m)^(( *)\\S(?:(?!  ).){79,})\\R\\2 {4}(?=\\S)(?!.*  )", "$1 ");
+        return joined.equals(text) ? text : unwrapped(joined);
     }
 }

@@ -154,6 +154,7 @@ public final class ReportOptions {
         Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
         ReportWriter writer = new ReportWriter(
                 verbose.writer(session.console())
+                        .keepingResult()
                         .to(Format.JSON, json)
                         .to(Format.MARKDOWN, markdown)
                         .showingLines(lines.orElse(false)),

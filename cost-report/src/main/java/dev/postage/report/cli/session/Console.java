@@ -1,6 +1,7 @@
 package dev.postage.report.cli.session;
 
 import dev.postage.report.document.section.table.Verbosity;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.files.OutputFile;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -94,7 +95,13 @@ public record Console(
 
     /** Prints a warning or an error on {@code err}, after the program's name. */
     public void note(String sentence) {
-        err.println("postage: " + sentence);
+        say("postage: " + sentence);
+    }
+
+    /** Prints a message on {@code err}, wrapped to the width of a report. */
+    public void say(String message) {
+        // in one piece, because other threads may print too
+        err.println(String.join(System.lineSeparator(), LineBreaks.of(message)));
     }
 
     /** Prints the end of a program's output, set off from Postage's own. */

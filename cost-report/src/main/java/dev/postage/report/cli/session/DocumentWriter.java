@@ -1,6 +1,7 @@
 package dev.postage.report.cli.session;
 
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ReportStreams;
 import dev.postage.report.document.format.BenchmarkJson;
 import dev.postage.report.document.format.CodeQualityJson;
 import dev.postage.report.document.format.CostChart;
@@ -32,6 +33,7 @@ public final class DocumentWriter {
     private boolean showsLines;
     private String previewed = "";
     private boolean noSource;
+    private boolean keepsResult;
 
     /** The kinds of files, in the order in which they are written. */
     public enum Format {
@@ -59,6 +61,12 @@ public final class DocumentWriter {
     /** Chooses whether the terminal gets the most expensive source lines. */
     public DocumentWriter showingLines(boolean shown) {
         showsLines = shown;
+        return this;
+    }
+
+    /** Keeps the result for {@code postage report --details}, because measuring it again would take long. */
+    public DocumentWriter keepingResult() {
+        keepsResult = true;
         return this;
     }
 
@@ -124,9 +132,15 @@ public final class DocumentWriter {
     public void print(ReportDocument document, boolean allTests) {
         console.progress().endAll();
         boolean coloured = console.coloured(terminal());
+        String hint = Optional.of(document)
+                .filter(any -> keepsResult)
+                .flatMap(result -> new KeptResults(console).keep(result))
+                .map(id -> "For details, run 'postage report --details " + id + "'. In a build, set "
+                        + Verbosity.VARIABLE + "=true.")
+                .orElse(TerminalReport.HINT);
         String whole = showsLines
-                ? TerminalReport.withLines(document, coloured, verbose)
-                : TerminalReport.render(document, coloured, new Verbosity(verbose, allTests));
+                ? TerminalReport.withLines(document, coloured, verbose, hint)
+                : TerminalReport.render(document, coloured, new Verbosity(verbose, allTests), hint);
         String text = whole.substring(whole.startsWith(previewed) ? previewed.length() : 0);
         Annotations annotations = new Annotations(console);
         console.summary().printAllButLastLine(terminal(), annotations.plain(text));
@@ -170,6 +184,11 @@ public final class DocumentWriter {
             throws IOException {
         new JobSummary(console).add(markdown);
         for (Format format : files.keySet()) {
+            if (format == Format.JSON && !isOnStandardOutput(format)) {
+                OutputFile.write(
+                        console.directory().resolve(files.get(format)), out -> ReportStreams.writeJson(document, out));
+                continue;
+            }
             String text = switch (format) {
                 case JSON -> document.json();
                 case MARKDOWN -> markdown;

@@ -34,7 +34,9 @@ final class Findings {
                         report.measured().stream()
                                 .filter(measured -> Account.of(measured) != Account.Result.ACCEPTED)
                                 .flatMap(Findings::of),
-                        report.suites().stream().flatMap(suite -> Stream.concat(of(suite), outsideRows(suite))),
+                        report.suites().stream()
+                                .flatMap(suite -> Stream.of(of(suite, true), of(suite, false), outsideRows(suite))
+                                        .flatMap(each -> each)),
                         ChangedMethod.in(report).stream().flatMap(Findings::of))
                 .flatMap(each -> each)
                 .sorted(Comparator.comparing(finding -> finding.level() == Finding.Level.NOTICE))
@@ -94,12 +96,13 @@ final class Findings {
     }
 
     /** A changed library has no source file, and so no finding. */
-    private static Stream<Finding> of(TestSuite suite) {
-        return Stream.concat(suite.causes().stream(), suite.notices().stream())
-                .filter(cause -> cause.code().file().isPresent())
-                .map(cause -> {
+    private static Stream<Finding> of(TestSuite suite, boolean failing) {
+        CauseFormatter formatter = new CauseFormatter(List.of(suite));
+        Map<TestSuite.TestName, List<TestSuite.Check>> exceeded = suite.exceeded(failing);
+        return (failing ? suite.causes() : suite.notices())
+                .stream().filter(cause -> cause.code().file().isPresent()).map(cause -> {
                     ChangedCode code = cause.code();
-                    String sentence = CauseFormatter.name(code) + CauseFormatter.afterName(cause, List.of(suite));
+                    String sentence = CauseFormatter.name(code) + formatter.afterName(cause);
                     return new Finding(
                             new Place(
                                     code.className(),
@@ -108,9 +111,9 @@ final class Findings {
                                     code.line().orElse(1)),
                             "",
                             cause.tests().stream().map(TestSuite.TestName::name).toList(),
-                            Stream.concat(Stream.of(sentence), growth(suite, cause))
+                            Stream.concat(Stream.of(sentence), growth(cause, exceeded))
                                     .toList(),
-                            suite.notices().contains(cause) ? Finding.Level.NOTICE : Finding.Level.CULPRIT);
+                            failing ? Finding.Level.CULPRIT : Finding.Level.NOTICE);
                 });
     }
 
@@ -130,9 +133,11 @@ final class Findings {
                                 grown.get(0).fails() ? Finding.Level.CULPRIT : Finding.Level.NOTICE)));
     }
 
-    private static Stream<String> growth(TestSuite suite, TestSuite.Cause cause) {
-        return suite.exceeded(cause).stream()
-                .filter(check -> check.test().equals(cause.tests().get(0)))
+    private static Stream<String> growth(
+            TestSuite.Cause cause, Map<TestSuite.TestName, List<TestSuite.Check>> exceeded) {
+        return cause.tests().stream()
+                .limit(1)
+                .flatMap(test -> exceeded.getOrDefault(test, List.of()).stream())
                 .flatMap(check -> check.baseline().stream()
                         .map(before -> check.name() + ": "
                                 + MetricWords.change(check.measure().id(), before, check.actual())));

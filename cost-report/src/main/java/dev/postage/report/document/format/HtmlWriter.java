@@ -68,6 +68,9 @@ final class HtmlWriter {
             Html content = blocks(subsection.content(), subsection.name()).inBlock("div class=\"subsection\"");
             return Html.text(subsection.heading().plain()).inBlock("h3").then(content);
         }
+        if (block instanceof Block.Series series) {
+            return Html.each(series.entries(), entry -> blocks(entry, title));
+        }
         if (block instanceof Block.Details details) {
             Html content =
                     blocks(details.content(), details.name()).inBlock("div" + Html.attribute("id", details.id()));

@@ -24,7 +24,13 @@ import java.util.stream.Collectors;
  */
 record MarkdownWriter(boolean abridged, int visibleRows) {
     private static final int MAX_VISIBLE = 30;
-    private static final int MAX_VISIBLE_IN_PROBLEM = 5;
+    private static final int MAX_VISIBLE_IN_PROBLEM = Block.Series.FEW;
+
+    /** More entries would fill a comment by themselves, and take long to render only to be dropped. */
+    private static final int MAX_FOLDED = 1_000;
+
+    /** Lines to paste are short, and of little use unless they are complete. */
+    private static final int PASTED_LINES_PER_ROW = 10;
 
     MarkdownWriter(boolean abridged) {
         this(abridged, MAX_VISIBLE);
@@ -32,10 +38,10 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
 
     String section(Section section) {
         String title = MarkdownEscaper.text(section.fullTitle().plain());
-        MarkdownWriter writer = section.prominence() == Prominence.PROBLEM
-                ? new MarkdownWriter(abridged, MAX_VISIBLE_IN_PROBLEM)
+        MarkdownWriter writer = section.prominence() == Prominence.PROBLEM || section.prominence() == Prominence.FINDING
+                ? new MarkdownWriter(abridged, Math.min(visibleRows, MAX_VISIBLE_IN_PROBLEM))
                 : this;
-        String content = capped(visible(section.content()), "part", writer::blocks);
+        String content = capped(visible(section.content()), MAX_VISIBLE, "part", writer::blocks);
         return section.prominence().inMarkdown() == Display.FOLDED
                 ? fold(title, content)
                 : "#### " + title + "\n\n" + content;
@@ -53,7 +59,14 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
             return capped(list.items(), list.noun(), items -> join(items, item -> "- " + line(item), ""));
         }
         if (block instanceof Block.Verbatim verbatim) {
-            return "```text\n" + String.join("\n", verbatim.lines()) + "\n```\n";
+            return capped(
+                    verbatim.lines(),
+                    visibleRows * PASTED_LINES_PER_ROW,
+                    "line",
+                    lines -> "```text\n" + String.join("\n", lines) + "\n```\n");
+        }
+        if (block instanceof Block.Series series) {
+            return capped(series.entries(), series.noun(), entries -> join(entries, this::blocks, "\n"));
         }
         if (block instanceof Table whole) {
             Table table = whole.withoutEmptyColumns();
@@ -85,13 +98,17 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
     }
 
     private <T> String capped(List<T> all, String noun, Function<List<T>, String> write) {
-        if (all.size() <= visibleRows) {
+        return capped(all, visibleRows, noun, write);
+    }
+
+    private <T> String capped(List<T> all, int most, String noun, Function<List<T>, String> write) {
+        if (all.size() <= most) {
             return write.apply(all);
         }
-        List<T> rest = all.subList(visibleRows, all.size());
+        List<T> rest = all.subList(most, all.size());
         String more = Content.andMore(rest.size(), noun);
-        return write.apply(all.subList(0, visibleRows)) + "\n"
-                + (abridged ? more + "\n" : fold(more, write.apply(rest)));
+        return write.apply(all.subList(0, most)) + "\n"
+                + (abridged || rest.size() > MAX_FOLDED ? more + "\n" : fold(more, write.apply(rest)));
     }
 
     static String fold(String title, String content) {

@@ -5,41 +5,50 @@ import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.PlainText;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * How much room a terminal gives to text.
  *
- * @param columns the width at which sentences wrap and the names in tables are shortened
  * @param rows how many entries a list or a supporting table shows, at least 1
+ * @param parts how many scenarios or causes a section shows, at least 1
  * @param detail what else there is room for
  */
-record Screen(int columns, int rows, Detail detail) {
-    static final Screen UNLIMITED = new Screen(Integer.MAX_VALUE, Integer.MAX_VALUE, Detail.ALL);
+record Screen(int rows, int parts, Detail detail) {
+    static final Screen UNLIMITED = new Screen(Integer.MAX_VALUE, Integer.MAX_VALUE, Detail.WHOLE);
 
-    static final int COLUMNS = 120;
-    private static final int LINES = 25;
+    /** The height of a large terminal, which only a report with all details exceeds. */
+    static final int MOST_LINES = 50;
+
+    /** The height that a passing report is cut to. */
+    static final int USUAL_LINES = 35;
+
+    /** Omits nothing from a report that fits, and saves rendering all of one that doesn't. */
+    static final Screen LARGEST = new Screen(MOST_LINES, MOST_LINES, Detail.WHOLE);
+
+    private static final int LINES_OF_FAILURE = 25;
     private static final int LINES_PER_FURTHER_FAILURE = 12;
     private static final int LINES_OF_ENDING = 11;
     private static final int USUAL_ROWS = 4;
     private static final int USUAL_LIMITS = 6;
     private static final int FEWEST_LIMITS = 2;
     private static final int SHORT_NAME_WIDTH = 50;
-    private static final String HANGING_INDENT = "    ";
-
-    /** A space, unless it is between a number and its unit, or inside short parentheses. */
-    private static final Pattern BREAK = Pattern.compile("(?<![0-9]) (?![^()]{0,26}\\))");
+    private static final Screen ENDING = new Screen(USUAL_ROWS, 3, Detail.WHOLE);
 
     /** Each also omits what the one before it does. */
     enum Detail {
+        /** What is too wide continues on the next line. */
+        WHOLE,
+        /** Long names and the texts in tables are shortened. */
         ALL,
         /** No explanations. */
         FACTS,
@@ -54,35 +63,62 @@ record Screen(int columns, int rows, Detail detail) {
     }
 
     /**
-     * Renders a failure with as much as fits on one screen. Explanations go first, then supporting lists, and broken limits last.
+     * Renders a failure with as much as fits on one screen. Explanations go first, then supporting lists, then broken limits, and only
+     * then all but the worst few causes.
      *
-     * @param failures how many scenarios or causes it is about; each further one gets half a screen
-     * @param ending what follows the body, and is never cut; a long one adds to the screen
+     * @param failures how many scenarios or causes it is about; each further one gets half a screen, up to {@link #MOST_LINES}
+     * @param ending what follows the body, with only the first few entries of its lists; a long one adds to a small screen
      */
     static String fit(long failures, Function<Screen, String> body, Function<Screen, String> ending) {
-        String end = ending.apply(new Screen(COLUMNS, USUAL_ROWS, Detail.ALL));
-        long room = LINES
-                + LINES_PER_FURTHER_FAILURE * Math.max(0, failures - 1)
-                - Math.min(end.lines().count(), LINES_OF_ENDING);
-        String text = "";
+        long lines = Math.min(MOST_LINES, LINES_OF_FAILURE + LINES_PER_FURTHER_FAILURE * Math.max(0, failures - 1));
         // a list may have an entry for each failure
-        for (Screen screen : shrinking((int) Math.max(USUAL_ROWS, Math.min(failures, LINES)))) {
+        List<Screen> screens = lessDetail((int) Math.max(USUAL_ROWS, Math.min(failures, LINES_OF_FAILURE)));
+        return fit(lines, screens, body, ending);
+    }
+
+    /** The same for a passing report that is too long, whose tables lose their ends first. */
+    static String fitPassing(Function<Screen, String> body, Function<Screen, String> ending) {
+        return fit(
+                USUAL_LINES,
+                few().map(parts -> new Screen(USUAL_ROWS * parts, parts, Detail.ALL))
+                        .toList(),
+                body,
+                ending);
+    }
+
+    private static String fit(
+            long lines, List<Screen> preferred, Function<Screen, String> body, Function<Screen, String> ending) {
+        String end = ending.apply(ENDING);
+        long used = end.lines().count();
+        long room = Math.min(lines - Math.min(used, LINES_OF_ENDING), Math.max(LINES_OF_ENDING, MOST_LINES - used));
+        String text = "";
+        for (Screen screen : Stream.concat(preferred.stream(), fewerParts()).toList()) {
             text = body.apply(screen).stripTrailing();
             if (text.lines().count() <= room) {
                 return text.isEmpty() ? end.stripLeading() : text + "\n" + end;
             }
         }
-        // no failure may hide another
-        return (failures > 1 ? text : firstLines(text, Math.max(1, room - 1))) + "\n" + end;
+        return firstLines(text, room - 1) + "\n" + end;
     }
 
-    private static List<Screen> shrinking(int mostRows) {
-        List<Screen> screens = new ArrayList<>(List.of(new Screen(COLUMNS, mostRows, Detail.ALL)));
+    private static List<Screen> lessDetail(int mostRows) {
+        List<Screen> screens = new ArrayList<>(List.of(new Screen(mostRows, MOST_LINES, Detail.ALL)));
         for (int rows = mostRows; rows > 0; rows--) {
-            screens.add(new Screen(COLUMNS, rows, Detail.FACTS));
+            screens.add(new Screen(rows, MOST_LINES, Detail.FACTS));
         }
-        EnumSet.range(Detail.TWO_LISTS, Detail.TERSE).forEach(detail -> screens.add(new Screen(COLUMNS, 1, detail)));
+        EnumSet.range(Detail.TWO_LISTS, Detail.TERSE).forEach(detail -> screens.add(new Screen(1, MOST_LINES, detail)));
         return screens;
+    }
+
+    private static Stream<Screen> fewerParts() {
+        return Stream.concat(
+                few().flatMap(parts ->
+                        Stream.of(new Screen(USUAL_ROWS, parts, Detail.FACTS), new Screen(1, parts, Detail.TWO_LISTS))),
+                Stream.of(new Screen(1, 1, Detail.TERSE)));
+    }
+
+    private static Stream<Integer> few() {
+        return Stream.iterate(Block.Series.FEW, parts -> parts > 0, parts -> parts - 1);
     }
 
     private static String firstLines(String text, long most) {
@@ -101,14 +137,15 @@ record Screen(int columns, int rows, Detail detail) {
     List<Block> blocks(List<Block> all) {
         List<Block> lists = all.stream().filter(Screen::isSupportingList).toList();
         List<Block> omitted = switch (detail) {
-            case ALL, FACTS -> List.of();
+            case WHOLE, ALL, FACTS -> List.of();
             case TWO_LISTS -> lists.size() > 2 ? lists.subList(1, lists.size() - 1) : List.of();
             case ONE_LIST -> lists.stream().skip(1).toList();
             case NO_LISTS, FEW_LIMITS, TERSE -> lists;
         };
+        Set<Block> left = Set.copyOf(omitted);
         return all.stream()
-                .filter(block ->
-                        !omitted.contains(block) && (detail == Detail.ALL || !(block instanceof Block.Explanation)))
+                .filter(block -> !left.contains(block)
+                        && (detail.compareTo(Detail.FACTS) < 0 || !(block instanceof Block.Explanation)))
                 .toList();
     }
 
@@ -130,33 +167,21 @@ record Screen(int columns, int rows, Detail detail) {
         return entries - 1 <= most || Content.isCutToSize(noun) ? entries : most;
     }
 
-    /** Breaks printable text into lines that fit after an indent of so many columns. */
-    List<String> wrap(String text, int indent) {
-        int room = columns - indent;
-        if (PlainText.width(text) <= room) {
-            return List.of(text);
-        }
-        List<String> lines = new ArrayList<>();
-        for (String word : words(text, room - HANGING_INDENT.length())) {
-            int last = lines.size() - 1;
-            if (last >= 0 && PlainText.width(lines.get(last) + " " + word) <= room) {
-                lines.set(last, lines.get(last) + " " + word);
-            } else {
-                lines.add((last < 0 ? "" : HANGING_INDENT) + word);
-            }
-        }
-        if (detail == Detail.TERSE && lines.size() > 2) {
-            String rest = lines.stream().skip(1).map(String::strip).collect(Collectors.joining(" "));
-            return List.of(lines.get(0), PlainText.shortened(HANGING_INDENT + rest, room));
-        }
-        return lines;
+    /** The same for the rows of a main table, which stays whole until whole scenarios or causes are left out. */
+    int shownOfMain(int entries) {
+        return entries - 1 <= (long) parts * USUAL_ROWS ? entries : parts * USUAL_ROWS;
     }
 
-    private List<String> words(String text, int room) {
-        return BREAK.splitAsStream(text)
-                .flatMap(word -> PlainText.width(word) <= room ? Stream.of(word) : Stream.of(word.split(" ", -1)))
-                .map(word -> MethodNames.fitted(
-                        word, detail == Detail.TERSE && !word.contains("/") ? Math.min(room, SHORT_NAME_WIDTH) : room))
-                .toList();
+    /** Breaks printable text into lines that fit after an indent of so many columns. */
+    List<String> wrap(String text, int indent) {
+        int room = LineBreaks.COLUMNS - indent;
+        int longest = detail == Detail.TERSE ? SHORT_NAME_WIDTH : room - LineBreaks.HANGING_INDENT.length();
+        List<String> lines =
+                LineBreaks.wrap(text, room, word -> detail == Detail.WHOLE ? word : MethodNames.fitted(word, longest));
+        if (detail == Detail.TERSE && lines.size() > 2) {
+            String rest = lines.stream().skip(1).map(String::strip).collect(Collectors.joining(" "));
+            return List.of(lines.get(0), PlainText.shortened(LineBreaks.HANGING_INDENT + rest, room));
+        }
+        return lines;
     }
 }

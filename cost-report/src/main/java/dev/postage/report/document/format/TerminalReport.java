@@ -17,6 +17,8 @@ import dev.postage.report.verdict.BaselineUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -25,7 +27,9 @@ import java.util.stream.IntStream;
  * and changes nothing else.
  */
 public final class TerminalReport {
-    private static final int SCREEN_LINES = 35;
+    /** What a report that has been cut says about its details, unless the caller knows a better way to them. */
+    public static final String HINT = "For details, add --verbose or set " + Verbosity.VARIABLE + "=true.";
+
     private static final int FEWEST_SOURCE_LINES = 3;
 
     private TerminalReport() {}
@@ -37,13 +41,18 @@ public final class TerminalReport {
 
     /** The report with as many of the most expensive source lines as fit on one screen, or with all if it is verbose. */
     public static String withLines(ReportDocument report, boolean coloured, boolean verbose) {
+        return withLines(report, coloured, verbose, HINT);
+    }
+
+    /** The same with another {@link #HINT}. */
+    public static String withLines(ReportDocument report, boolean coloured, boolean verbose, String hint) {
         if (verbose) {
             return render(report, coloured, new Verbosity(true, false, Integer.MAX_VALUE));
         }
-        IntFunction<String> text = lines -> render(report, coloured, new Verbosity(false, false, lines));
+        IntFunction<String> text = lines -> render(report, coloured, new Verbosity(false, false, lines), hint);
         return IntStream.iterate(Verbosity.USUAL_LINES, lines -> lines >= FEWEST_SOURCE_LINES, lines -> lines - 1)
                 .mapToObj(text)
-                .filter(each -> each.lines().count() <= SCREEN_LINES)
+                .filter(each -> each.lines().count() <= Screen.USUAL_LINES)
                 .findFirst()
                 // the table fills the screen by itself, so hiding advice would gain nothing
                 .orElseGet(() -> text.apply(Verbosity.USUAL_LINES - 1));
@@ -54,15 +63,22 @@ public final class TerminalReport {
         String table = new TerminalWriter(coloured)
                 .write(List.of(CostSection.of(report, Prominence.LEAD, true)))
                 .text();
-        return ReportSections.failures(report) == 0 && render(report, coloured).startsWith(table) ? table : "";
+        // a longer table may be cut to make room for the lines
+        return ReportSections.failures(report) == 0
+                        && table.lines().count() <= Screen.USUAL_LINES
+                        && render(report, coloured).startsWith(table)
+                ? table
+                : "";
     }
 
     /** The report with as much detail as asked for. */
     public static String render(ReportDocument report, boolean coloured, Verbosity verbosity) {
+        return render(report, coloured, verbosity, HINT);
+    }
+
+    /** The same with another {@link #HINT}. */
+    public static String render(ReportDocument report, boolean coloured, Verbosity verbosity, String hint) {
         Page page = ReportSections.forTerminal(report, verbosity);
-        long failures = ReportSections.failures(report);
-        boolean askedForMore =
-                verbosity.verbose() || verbosity.allTests() || !report.timings().isEmpty();
         Set<Display> shown = verbosity.verbose() ? Set.of(Display.OPEN, Display.FOLDED) : Set.of(Display.OPEN);
         List<Section> sections = page.sections().stream()
                 .filter(section -> section.prominence() != Prominence.DECISION)
@@ -74,32 +90,40 @@ public final class TerminalReport {
             // the user asked for the lines, so a failure must not crowd them out
             decisions.add(0, new ExpensiveLines(report).forTerminal(verbosity.lines()));
         }
-        boolean oneScreen =
-                ReportSections.comparesCommits(report) && report.measured().isEmpty();
-        return (failures == 0 && !oneScreen && !(report.hasOnlySuites() && ReportSections.hasNotices(report)))
-                        || askedForMore
-                ? new TerminalWriter(coloured)
-                        .write(sections)
+        BiFunction<Screen, List<Section>, String> whole = (screen, last) -> new TerminalWriter(coloured, screen)
+                .write(sections)
+                .write(last)
+                .write(ending(page, List.of()))
+                .text();
+        if (verbosity.verbose() || verbosity.allTests()) {
+            return whole.apply(Screen.UNLIMITED, decisions);
+        }
+        Function<Screen, String> body = screen -> new TerminalWriter(coloured, screen)
+                .write(screen.sections(sections))
+                .text();
+        Function<Screen, String> ending = screen -> "\n"
+                + new TerminalWriter(coloured, screen)
                         .write(decisions)
-                        .write(ending(page, List.of()))
-                        .text()
-                : Screen.fit(
-                        oneScreen ? 1 : failures,
-                        screen -> new TerminalWriter(coloured, screen)
-                                .write(screen.sections(sections))
-                                .text(),
-                        screen -> "\n"
-                                + new TerminalWriter(coloured, screen)
-                                        .write(decisions)
-                                        .write(ending(page, hint(report)))
-                                        .text());
+                        .write(ending(page, isOnlyAnError(report) ? List.of() : List.of(hint)))
+                        .text();
+        long failures = ReportSections.failures(report);
+        // the comparison of ordinary tests is read on every commit, so it gets the least room
+        boolean onlyTests =
+                ReportSections.comparesCommits(report) && report.measured().isEmpty();
+        if ((failures > 0 || onlyTests || (report.hasOnlySuites() && ReportSections.hasNotices(report)))
+                && report.timings().isEmpty()) {
+            return Screen.fit(onlyTests ? 1 : failures, body, ending);
+        }
+        List<Section> withoutLines = decisions.subList(verbosity.lines() > 0 ? 1 : 0, decisions.size());
+        return whole.apply(Screen.LARGEST, withoutLines).lines().count() <= Screen.MOST_LINES
+                ? whole.apply(Screen.LARGEST, decisions)
+                : failures > 0 ? Screen.fit(failures, body, ending) : Screen.fitPassing(body, ending);
     }
 
-    private static List<String> hint(ReportDocument report) {
-        boolean onlyAnError = report.scenarios().size() == 1
+    private static boolean isOnlyAnError(ReportDocument report) {
+        return report.scenarios().size() == 1
                 && report.measured().isEmpty()
                 && report.suites().isEmpty();
-        return onlyAnError ? List.of() : List.of("For details, add --verbose or set " + Verbosity.VARIABLE + "=true.");
     }
 
     private static Content ending(Page page, List<String> hint) {

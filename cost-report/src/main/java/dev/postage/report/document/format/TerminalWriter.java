@@ -6,6 +6,7 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.PlainText;
 import java.util.HashSet;
 import java.util.List;
@@ -65,7 +66,11 @@ public final class TerminalWriter {
             } else if (block instanceof Block.Items list) {
                 items(list.noun(), list.items().stream().distinct().toList(), indent);
             } else if (block instanceof Block.Verbatim verbatim) {
-                verbatim.lines().forEach(this::line);
+                int shown = screen.shown(verbatim.lines().size(), "line");
+                verbatim.lines().subList(0, shown).forEach(this::line);
+                omitted(verbatim.lines().size() - shown, "line", indent);
+            } else if (block instanceof Block.Series series) {
+                series(series, indent);
             } else if (block instanceof Table table) {
                 table(table, indent);
             } else if (block instanceof Block.Labelled labelled) {
@@ -83,6 +88,11 @@ public final class TerminalWriter {
         }
     }
 
+    private void series(Block.Series series, String indent) {
+        series.entries().stream().limit(screen.parts()).forEach(entry -> blocks(entry, indent));
+        omitted(series.entries().size() - screen.parts(), series.noun(), indent);
+    }
+
     private void items(String noun, List<Text> items, String indent) {
         int shown = screen.shown(items.size(), noun);
         items.subList(0, shown).forEach(item -> sentence(item, indent));
@@ -91,10 +101,11 @@ public final class TerminalWriter {
 
     private void table(Table table, String indent) {
         int rows = table.rows().size();
-        int shown = table.isRuled() ? rows : screen.shown(rows, table.noun());
+        int shown = table.isRuled() ? screen.shownOfMain(rows) : screen.shown(rows, table.noun());
         new TextTable(
-                        table.firstRows(shown).withoutEmptyColumns(),
-                        (Content.isCutToSize(table.noun()) ? Screen.COLUMNS : screen.columns()) - indent.length(),
+                        (table.isRuled() ? table.worstRows(shown) : table.firstRows(shown)).withoutEmptyColumns(),
+                        LineBreaks.COLUMNS - indent.length(),
+                        screen.detail() != Screen.Detail.WHOLE || Content.isCutToSize(table.noun()),
                         this::paint)
                 .lines()
                 .forEach(row -> line(indent + row));

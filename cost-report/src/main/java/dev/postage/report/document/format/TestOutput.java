@@ -11,6 +11,7 @@ import dev.postage.report.document.section.diagnosis.UnjudgedSections;
 import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.document.text.Durations;
 import dev.postage.report.document.text.Formulas;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.Verdict.Obstacle;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class TestOutput {
     public static String render(ReportDocument report, boolean verbose) {
         if (!report.failed().isEmpty()) {
             return report.failed().stream()
-                    .map(failed -> failed.name() + " could not be measured: " + failed.failure() + "\n")
+                    .map(failed -> wrapped(failed.name() + " could not be measured: " + failed.failure()) + "\n")
                     .collect(Collectors.joining());
         }
         long failures = ReportSections.failures(report);
@@ -54,24 +55,25 @@ public final class TestOutput {
 
     /** A line that names the old baseline entry that a renamed test was compared with. */
     public static String renamed(String before, boolean passed) {
-        return "  Compared with " + PlainText.printable(before)
+        return indented("Compared with " + PlainText.printable(before)
                 + ", which no longer exists and seems to be this test's old name."
-                + (passed ? "" : " If this is a different test, record it with -Dpostage.cost=save-baseline.");
+                + (passed ? "" : " If this is a different test, record it with -Dpostage.cost=save-baseline."));
     }
 
     /** A line with the numbers of the baseline entry that a renewal replaces. */
     public static String replaced(String name, Figures before) {
-        return "  Replaces " + entry(name, before);
+        return indented("Replaces " + entry(name, before));
     }
 
     /** A line with the numbers of the baseline entry of a test that has passed with slightly different ones in a shared JVM. */
     public static String alone(Figures baseline) {
-        return "  Those are its counts after other tests in a shared JVM. " + entry("On its own", baseline) + ".";
+        return indented(
+                "Those are its counts after other tests in a shared JVM. " + entry("On its own", baseline) + ".");
     }
 
     /** A line with the numbers of a baseline entry that was removed because its test no longer exists. */
     public static String removed(String name, Figures before) {
-        return "Removed from the baselines: " + entry(name, before);
+        return wrapped("Removed from the baselines: " + entry(name, before));
     }
 
     /**
@@ -84,8 +86,19 @@ public final class TestOutput {
         unusual.removeAll(DEFAULT_SETTINGS);
         return unusual.isEmpty()
                 ? Optional.empty()
-                : Optional.of("  Measured with " + PlainText.printable(String.join(" ", unusual))
-                        + (needed ? ", because the test fails otherwise." : ", to match its baseline."));
+                : Optional.of(indented("Measured with " + PlainText.printable(String.join(" ", unusual))
+                        + (needed ? ", because the test fails otherwise." : ", to match its baseline.")));
+    }
+
+    private static String wrapped(String message) {
+        return String.join("\n", LineBreaks.of(message));
+    }
+
+    private static String indented(String sentence) {
+        return new TerminalWriter(false)
+                .write(new Content().labelled("", List.of(sentence)))
+                .text()
+                .stripTrailing();
     }
 
     private static TerminalWriter write(ReportDocument report, boolean verbose, Screen screen) {

@@ -4,6 +4,7 @@ import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.PlainText;
 import java.util.ArrayList;
@@ -20,8 +21,6 @@ final class TextTable {
     private static final int MAX_NAME_WIDTH = 40;
     private static final int NAME_WIDTH_STEP = 10;
     private static final int MIN_TEXT_WIDTH = 12;
-    private static final int MAX_WIDTH = 120;
-    private static final String HANGING_INDENT = "    ";
 
     /** An empty row stands for a rule. */
     private final List<List<Cell>> rows = new ArrayList<>();
@@ -30,45 +29,78 @@ final class TextTable {
     private final int[] minWidths;
     private final Function<Text, String> paint;
     private final int nameWidth;
+    private final int room;
+    private final boolean shortens;
+    private final boolean stacks;
+    private int gap = GAP;
 
     /**
-     * @param room the width in columns that the longest texts are shortened to fit into; numbers never are
+     * @param room the width in columns; a row that is still too wide after narrowing its texts continues on the next line
+     * @param shortens whether texts may be shortened to their columns; numbers never are
      * @param paint makes a text printable and adds its colour
      */
-    TextTable(Table table, int room, Function<Text, String> paint) {
+    TextTable(Table table, int room, boolean shortens, Function<Text, String> paint) {
+        this.room = room;
+        this.shortens = shortens;
         this.paint = paint;
-        nameWidth = widthThatKeepsNamesApart(table);
+        List<String> names = names(table);
+        nameWidth = IntStream.iterate(MAX_NAME_WIDTH, width -> width + NAME_WIDTH_STEP)
+                .filter(width -> keepsApart(names, width))
+                .findFirst()
+                .orElseThrow();
         widths = new int[table.columns()];
         minWidths = new int[widths.length];
-        Arrays.fill(minWidths, MIN_TEXT_WIDTH);
+        Arrays.fill(minWidths, shortens ? MIN_TEXT_WIDTH : TextRow.MIN_WRAPPED_WIDTH);
         addHeader(table.groups(), Tone.FAINT);
         addHeader(table.header(), table.isRuled() ? Tone.STRONG : Tone.FAINT);
         if (table.isRuled()) {
             rows.add(List.of());
         }
         table.rows().forEach(row -> add(withNotes(row)));
-        narrow(room);
+        if (!names.isEmpty() && width(0, widths.length) > room) {
+            keepApart(names);
+        }
+        if (shortens) {
+            narrow();
+        }
+        stacks = width(0, widths.length) > room && rows.stream().anyMatch(TextTable::endsWithClauses);
+        if (stacks) {
+            widths[widths.length - 1] = 0;
+        }
+        narrow();
+        int excess = width(0, widths.length) - room;
+        // crowded columns are easier to read than rows of two lines
+        gap = excess > 0 && excess < widths.length ? 1 : GAP;
     }
 
-    /** The names of benchmarks may differ only in the middle, which shortening removes. */
-    private static int widthThatKeepsNamesApart(Table table) {
-        List<String> names = table.rows().stream()
+    private static List<String> names(Table table) {
+        return table.rows().stream()
                 .flatMap(row -> row.cells().stream())
                 .filter(cell -> cell.kind() == Cell.Kind.NAME)
                 .map(cell -> PlainText.printable(cell.text().plain()))
                 .distinct()
                 .toList();
-        return IntStream.iterate(MAX_NAME_WIDTH, width -> width + NAME_WIDTH_STEP)
-                .filter(width -> names.stream()
-                                .map(name -> MethodNames.fitted(name, width))
-                                .distinct()
-                                .count()
-                        == names.size())
-                .findFirst()
-                .orElseThrow();
     }
 
-    private void narrow(int room) {
+    /** The names of benchmarks may differ only in the middle, which shortening removes. */
+    private static boolean keepsApart(List<String> names, int width) {
+        return names.stream()
+                        .map(name -> MethodNames.fitted(name, width))
+                        .distinct()
+                        .count()
+                == names.size();
+    }
+
+    /** Sets how narrow the first column, which has the names, may get. */
+    private void keepApart(List<String> names) {
+        int least = widths[0];
+        while (least > minWidths[0] && keepsApart(names, least - 1)) {
+            least--;
+        }
+        minWidths[0] = least;
+    }
+
+    private void narrow() {
         for (int excess = width(0, widths.length) - room; excess > 0; excess--) {
             IntStream.range(0, widths.length)
                     .filter(column -> widths[column] > minWidths[column])
@@ -79,15 +111,15 @@ final class TextTable {
     }
 
     List<String> lines() {
-        Text rule = Text.of("-".repeat(width(0, widths.length))).in(Tone.FAINT);
-        if (width(0, widths.length) > MAX_WIDTH && rows.stream().anyMatch(TextTable::endsWithClauses)) {
+        Text rule = Text.of("-".repeat(Math.min(room, width(0, widths.length)))).in(Tone.FAINT);
+        if (stacks) {
             return rows.stream()
                     .filter(row -> !row.isEmpty())
                     .flatMap(this::stacked)
                     .toList();
         }
         return rows.stream()
-                .map(row -> row.isEmpty() ? paint.apply(rule) : line(row))
+                .flatMap(row -> row.isEmpty() ? Stream.of(paint.apply(rule)) : lines(row))
                 .toList();
     }
 
@@ -101,16 +133,15 @@ final class TextTable {
         List<String> below = new ArrayList<>();
         for (String clause : shown(last).split("(?<=[,;]) ", -1)) {
             int end = below.size() - 1;
-            if (end >= 0
-                    && !below.get(end).endsWith(";")
-                    && PlainText.width(below.get(end) + " " + clause) <= MAX_WIDTH) {
+            if (end >= 0 && !below.get(end).endsWith(";") && PlainText.width(below.get(end) + " " + clause) <= room) {
                 below.set(end, below.get(end) + " " + clause);
             } else {
-                below.add(HANGING_INDENT + clause);
+                LineBreaks.wrap(clause, room - LineBreaks.HANGING_INDENT.length())
+                        .forEach(part -> below.add(LineBreaks.HANGING_INDENT + part));
             }
         }
         return Stream.concat(
-                Stream.of(line(row.subList(0, row.size() - 1))),
+                lines(row.subList(0, row.size() - 1)),
                 below.stream()
                         .map(text -> paint.apply(Text.of(text).in(last.text().tone()))));
     }
@@ -143,21 +174,21 @@ final class TextTable {
         rows.add(row);
     }
 
-    private String line(List<Cell> row) {
-        StringBuilder line = new StringBuilder();
+    private Stream<String> lines(List<Cell> row) {
+        TextRow line = new TextRow(room, gap, paint);
         int column = 0;
         for (Cell cell : row) {
-            String shown = cell.span() == 1 ? MethodNames.fitted(shown(cell), widths[column]) : shown(cell);
-            String padding = " ".repeat(Math.max(0, width(column, cell.span()) - PlainText.width(shown)));
-            String painted = paint.apply(Text.of(shown).in(cell.text().tone()));
-            line.append(cell.isNumber() ? padding + painted : painted + padding).append(" ".repeat(GAP));
+            String shown = (shortens || cell.kind() == Cell.Kind.NAME) && cell.span() == 1
+                    ? MethodNames.fitted(shown(cell), widths[column])
+                    : shown(cell);
+            line.add(Text.of(shown).in(cell.text().tone()), width(column, cell.span()), cell.isNumber());
             column += cell.span();
         }
-        return line.toString();
+        return line.lines().stream();
     }
 
     private int width(int column, int span) {
-        return Arrays.stream(widths, column, column + span).sum() + GAP * Math.max(0, span - 1);
+        return Arrays.stream(widths, column, column + span).sum() + gap * Math.max(0, span - 1);
     }
 
     private String shown(Cell cell) {

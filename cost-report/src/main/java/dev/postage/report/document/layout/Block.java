@@ -1,7 +1,10 @@
 package dev.postage.report.document.layout;
 
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /** An element of a {@link Section}. */
 public sealed interface Block
@@ -14,6 +17,7 @@ public sealed interface Block
                 Block.Verbatim,
                 Block.Labelled,
                 Block.Subsection,
+                Block.Series,
                 Block.Gap,
                 Block.Details,
                 Block.Tabs,
@@ -25,7 +29,7 @@ public sealed interface Block
     /** A paragraph that only helps to read the facts, and is the first to go if a terminal lacks room. */
     record Explanation(Text text) implements Block {}
 
-    /** Printable lines for the reader to copy, which are never wrapped or shortened. None may start with a backtick. */
+    /** Printable lines for the reader to copy, which are never wrapped or shortened, but may be left out. None may start with a backtick. */
     record Verbatim(List<String> lines) implements Block {}
 
     /**
@@ -48,6 +52,27 @@ public sealed interface Block
             return Text.code(name)
                     .then(headline.isEmpty() ? "" : ": " + headline)
                     .in(Tone.STRONG);
+        }
+    }
+
+    /**
+     * Entries of one kind, the worst first, of which a format may show only the first few.
+     *
+     * @param noun what one entry is, to say what is omitted
+     */
+    record Series(String noun, List<List<Block>> entries) implements Block {
+        /** How many entries are still a few. */
+        public static final int FEW = 5;
+
+        /** The order for entries that have one of their own, which only gives way to their size if some may be omitted. */
+        public static <T> List<T> ranked(Collection<T> all, Function<T, BigDecimal> size) {
+            return all.size() <= FEW
+                    ? List.copyOf(all)
+                    : all.stream()
+                            .map(each -> Map.entry(each, size.apply(each).negate()))
+                            .sorted(Map.Entry.comparingByValue())
+                            .map(Map.Entry::getKey)
+                            .toList();
         }
     }
 

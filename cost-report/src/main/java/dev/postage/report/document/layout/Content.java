@@ -1,8 +1,10 @@
 package dev.postage.report.document.layout;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** Collects blocks. Lists and labelled content are left out if they are empty. Not thread-safe. */
 public final class Content {
@@ -81,6 +83,22 @@ public final class Content {
 
     public Content labelled(String label, List<String> lines) {
         return labelled(label, new Content().items(Tone.PLAIN, lines));
+    }
+
+    /** Adds a {@link Block.Series} with an entry for each item, which is only made when it is shown. */
+    public <T> Content series(String noun, List<T> items, Function<T, Content> entry) {
+        List<List<Block>> entries = new AbstractList<>() {
+            @Override
+            public List<Block> get(int index) {
+                return entry.apply(items.get(index)).blocks();
+            }
+
+            @Override
+            public int size() {
+                return items.size();
+            }
+        };
+        return items.isEmpty() ? this : add(new Block.Series(noun, entries));
     }
 
     /** Adds the first {@code most} rows of a table, and says how many more it has. */

@@ -14,7 +14,7 @@ public enum Prominence {
 
     /** A reason why the command failed. */
     PROBLEM(OPEN, OPEN, OPEN),
-    /** What was accepted, or can be. A terminal prints it last, and never cuts it. */
+    /** What was accepted, or can be. A terminal prints it last, and always has room for it. */
     DECISION(OPEN, OPEN, OPEN),
     /** The main table. */
     LEAD(OPEN, OPEN, OPEN),

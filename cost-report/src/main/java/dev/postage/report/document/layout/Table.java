@@ -3,9 +3,12 @@ package dev.postage.report.document.layout;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A table that is filled row by row. A row may have fewer cells than the table has columns. Not thread-safe. */
@@ -86,6 +89,16 @@ public final class Table implements Block {
         return copy(rows.subList(0, Math.min(most, rows.size())), Row::cells);
     }
 
+    /** A copy with at most this many rows in their order, which prefers those with a failure or a warning. */
+    public Table worstRows(int most) {
+        Set<Row> kept = rows.stream()
+                .sorted(Comparator.comparing((Row row) -> !row.has(Tone.BAD))
+                        .thenComparing(row -> !row.has(Tone.WARNING)))
+                .limit(most)
+                .collect(Collectors.toSet());
+        return copy(rows.stream().filter(kept::contains).toList(), Row::cells);
+    }
+
     /** A copy that starts with the names. If this table starts with numbers, which suits a terminal, they are in its last column. */
     public Table withNamesFirst() {
         if (header.isEmpty() || !header.cells.get(0).isNumber()) {
@@ -154,6 +167,10 @@ public final class Table implements Block {
 
         public boolean isEmpty() {
             return cells.isEmpty();
+        }
+
+        private boolean has(Tone tone) {
+            return cells.stream().anyMatch(cell -> cell.text().tone() == tone);
         }
 
         private void markUsed(BitSet used) {

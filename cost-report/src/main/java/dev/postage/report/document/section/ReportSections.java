@@ -27,6 +27,7 @@ import dev.postage.report.document.section.scenario.ReferenceSections;
 import dev.postage.report.document.section.scenario.SelfCheckSections;
 import dev.postage.report.document.section.scenario.TimingSection;
 import dev.postage.report.document.section.size.SizeSections;
+import dev.postage.report.document.section.suite.ModuleTable;
 import dev.postage.report.document.section.suite.SuiteFailures;
 import dev.postage.report.document.section.suite.SuiteNotices;
 import dev.postage.report.document.section.suite.SuiteSections;
@@ -40,6 +41,9 @@ import java.util.function.Function;
 
 /** Lists the sections of a report in their order. A new section is added here and appears in every format. */
 public final class ReportSections {
+    private static final int MAX_MODULES = 8;
+    private static final int MAX_MODULES_BESIDE_FINDINGS = 4;
+
     private ReportSections() {}
 
     /** The whole report, with the links to flame graphs that {@code flameLinks} looks up by scenario name. */
@@ -70,17 +74,16 @@ public final class ReportSections {
         sections.addAll(new ChangedMethodSections(report).sections(withRest));
         sections.addAll(notices(report, verbosity));
         sections.addAll(lines);
-        Overview overview = new Overview(report, comparesCommits(report) && !verbosity.verbose());
-        sections.addAll(overview.notes(Notes.warnings(report)));
+        sections.add(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING));
         if (!report.hasOnlySuites()) {
             sections.addAll(scenarios(report, flameLinks, verbosity));
         }
         boolean passed = failures(report) == 0;
-        sections.addAll(overview.failures(SuiteFailures.of(report, verbosity)));
+        sections.add(SuiteFailures.of(report, verbosity));
 
         sections.addAll(
                 comparesCommits(report)
-                        ? overview.modules()
+                        ? modules(report, verbosity)
                         : List.of(SuiteSummary.table(report.suites(), leadIf(passed))));
         Prominence costs = leadIf(verbosity.allTests()
                 || (passed
@@ -102,6 +105,19 @@ public final class ReportSections {
                 report.exitCode(),
                 ReportSummary.conditions(report),
                 sections);
+    }
+
+    /** The table of modules. If it has to combine rows, the details have the whole table. */
+    private static List<Section> modules(ReportDocument report, Verbosity verbosity) {
+        ModuleTable table = new ModuleTable(report.suites());
+        boolean failed = failures(report) > 0;
+        int most = failed || hasNotices(report) ? MAX_MODULES_BESIDE_FINDINGS : MAX_MODULES;
+        int all = report.suites().size();
+        return !verbosity.verbose() && all > most
+                ? List.of(
+                        table.rows(most).toUntitledSection("Modules", Prominence.LEAD),
+                        table.rows(all).toUntitledSection("All modules", Prominence.DETAIL))
+                : List.of(table.rows(all).toUntitledSection("Modules", leadIf(!failed || all > 1)));
     }
 
     /** A failure needs the whole screen, so it folds the notices away. */

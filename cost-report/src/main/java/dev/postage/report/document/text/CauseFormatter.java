@@ -14,32 +14,31 @@ import java.util.Optional;
 
 /** Formats the changes in the code that explain the growth of a suite's tests. The results must be escaped before they are printed. */
 public final class CauseFormatter {
-    private CauseFormatter() {}
+    private final Map<String, RowKind> kinds = new HashMap<>();
+
+    /** @param suites those that the tests of the causes belong to */
+    public CauseFormatter(List<TestSuite> suites) {
+        suites.stream()
+                .flatMap(suite -> suite.tests().stream())
+                .forEach(row -> row.request().ifPresent(request -> kinds.put(row.name(), request.kind())));
+    }
 
     /** As in a stack trace, which IDEs and terminals turn into a link. */
     public static String name(ChangedCode code) {
         return GrowthFormatter.name(new LargeGrowth.Site(code.className(), code.method(), code.file(), code.line()));
     }
 
-    /**
-     * What follows the name of the cause, starting with a space: {@code has changed, and 3 tests that use it cost more}.
-     *
-     * @param suites those that its tests belong to
-     */
-    public static String afterName(TestSuite.Cause cause, List<TestSuite> suites) {
+    /** What follows the name of the cause, starting with a space: {@code has changed, and 3 tests that use it cost more}. */
+    public String afterName(TestSuite.Cause cause) {
         int rows = cause.tests().size();
-        String subject = request(cause, suites)
+        String subject = request(cause)
                 .map(name -> name + (rows == 1 ? "" : " and " + PlainText.counted(rows - 1, "other")))
                 .orElseGet(() -> tests(cause));
         return " " + verb(cause.code()) + ", and " + subject + (rows == 1 ? " costs" : " cost") + " more";
     }
 
     /** The first endpoint of the cause, or else its first listener or job. */
-    private static Optional<String> request(TestSuite.Cause cause, List<TestSuite> suites) {
-        Map<String, RowKind> kinds = new HashMap<>();
-        suites.stream()
-                .flatMap(suite -> suite.tests().stream())
-                .forEach(row -> row.request().ifPresent(request -> kinds.put(row.name(), request.kind())));
+    private Optional<String> request(TestSuite.Cause cause) {
         return cause.tests().stream()
                 .filter(row -> kinds.containsKey(row.name()))
                 .min(Comparator.comparing(row -> !row.descriptor().isEmpty()))

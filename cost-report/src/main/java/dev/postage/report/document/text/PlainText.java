@@ -68,7 +68,8 @@ public final class PlainText {
                 : String.join(separator, items.subList(0, most)) + " and " + counted(more, "more " + noun);
     }
 
-    private static String fitting(String text, int width) {
+    /** The longest start of the text that fits into the width. */
+    static String fitting(String text, int width) {
         StringBuilder fitting = new StringBuilder();
         int left = width;
         for (int point : text.codePoints().toArray()) {

@@ -8,14 +8,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * A line of a commit message that accepts an intended cost: {@code Postage-Accept: shop.Sku#valid +700%}.
  *
  * @param commit the abbreviated hash
- * @param cause a method, class, library, resource, test, endpoint or scenario, or a {@linkplain #list list} of them
+ * @param cause a method, class, library, resource, test, endpoint or scenario, or a {@linkplain #written list} of them
  */
 public record AcceptLine(String commit, String cause, Ceiling ceiling) {
     public static final String KEY = "Postage-Accept";
@@ -54,19 +52,35 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
 
     /** Whether it is about this name, also as a terminal that only knows ASCII prints it. */
     public boolean names(String name) {
-        List<String> spellings = List.of(plain(name), plain(name.replaceAll("\\P{ASCII}", "?")));
-        return causes().stream().map(AcceptLine::plain).anyMatch(spellings::contains);
+        return causes().stream().map(AcceptLine::plain).anyMatch(spellings(name)::contains);
     }
 
-    /** Lists {@linkplain #canList names} for one line without repeating their class: {@code shop.Sku#valid, #parse}. */
-    public static String list(List<String> names) {
-        return IntStream.range(0, names.size())
-                .mapToObj(index -> {
-                    String name = names.get(index);
-                    boolean sameClass = index > 0 && owner(name).equals(owner(names.get(index - 1)));
-                    return sameClass ? name.substring(owner(name).length()) : name;
-                })
-                .collect(Collectors.joining(SEPARATOR));
+    /** The {@linkplain #plain plain} forms by which a line can name it. */
+    static List<String> spellings(String name) {
+        return List.of(plain(name), plain(name.replaceAll("\\P{ASCII}", "?")));
+    }
+
+    /**
+     * The lines that accept {@linkplain #canList names} up to one ceiling, without repeating their class: {@code shop.Sku#valid, #parse}.
+     *
+     * @param columns only a line with a single name can be longer
+     */
+    public static List<String> written(List<String> names, String ceiling, int columns) {
+        int room = columns - (KEY + ":  " + ceiling).length();
+        List<String> lists = new ArrayList<>(names.subList(0, 1));
+        for (int i = 1; i < names.size(); i++) {
+            String name = names.get(i);
+            boolean sameClass = owner(name).equals(owner(names.get(i - 1)));
+            String longer = lists.get(lists.size() - 1)
+                    + SEPARATOR
+                    + (sameClass ? name.substring(owner(name).length()) : name);
+            if (longer.length() <= room) {
+                lists.set(lists.size() - 1, longer);
+            } else {
+                lists.add(name);
+            }
+        }
+        return lists.stream().map(list -> KEY + ": " + list + " " + ceiling).toList();
     }
 
     static boolean canList(String name) {
@@ -86,7 +100,8 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
         return name.substring(0, Math.max(0, name.indexOf('#')));
     }
 
-    private static String plain(String name) {
+    /** A name without the differences that don't matter. */
+    static String plain(String name) {
         return name.replaceAll("[#$]", ".")
                 .replaceAll("[\\p{C}\\v]", "?")
                 .replaceAll("\\h+", " ")

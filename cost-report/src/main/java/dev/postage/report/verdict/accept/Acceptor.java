@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -29,6 +31,11 @@ public final class Acceptor {
 
     private final Map<String, List<AcceptLine>> linesByName = new HashMap<>();
 
+    /** The positions of the lines, by the plain form of each name in them, and by its upgrade. */
+    private final Map<String, List<Integer>> bySpelling = new HashMap<>();
+
+    private final Map<String, List<Integer>> byUpgrade = new HashMap<>();
+
     /**
      * Takes all growth of a comparison, and the lines of its commit messages with the newest first.
      *
@@ -37,6 +44,16 @@ public final class Acceptor {
     public Acceptor(Stream<Excess> growth, List<AcceptLine> lines, UnaryOperator<String> upgrade) {
         this.lines = lines;
         this.upgrade = upgrade;
+        for (int position = 0; position < lines.size(); position++) {
+            for (String name : lines.get(position).causes()) {
+                bySpelling
+                        .computeIfAbsent(AcceptLine.plain(name), any -> new ArrayList<>())
+                        .add(position);
+                byUpgrade
+                        .computeIfAbsent(upgrade.apply(name), any -> new ArrayList<>())
+                        .add(position);
+            }
+        }
         Map<String, List<Excess>> grouped = new LinkedHashMap<>();
         growth.forEach(excess -> causes(excess)
                 .forEach(cause ->
@@ -70,9 +87,8 @@ public final class Acceptor {
 
     /** The lines that name no cause of a broken limit on growth. */
     public Stream<AcceptLine> unused() {
-        return lines.stream()
-                .filter(line ->
-                        byCause.keySet().stream().flatMap(this::linesFor).noneMatch(line::equals));
+        Set<AcceptLine> used = byCause.keySet().stream().flatMap(this::linesFor).collect(Collectors.toSet());
+        return lines.stream().filter(line -> !used.contains(line));
     }
 
     /** The line that accepts a cause. The jars of an upgrade may each have one, for their part of its growth. */
@@ -128,10 +144,18 @@ public final class Acceptor {
     }
 
     private Stream<AcceptLine> linesFor(String name) {
-        Predicate<AcceptLine> applies =
-                line -> line.names(name) || line.causes().stream().map(upgrade).anyMatch(upgrade.apply(name)::equals);
-        return linesByName
-                .computeIfAbsent(name, any -> lines.stream().filter(applies).toList())
-                .stream();
+        return linesByName.computeIfAbsent(name, this::findLines).stream();
+    }
+
+    private List<AcceptLine> findLines(String name) {
+        return Stream.concat(
+                        AcceptLine.spellings(name).stream().map(bySpelling::get),
+                        Stream.of(upgrade.apply(name)).map(byUpgrade::get))
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .distinct()
+                .sorted()
+                .map(lines::get)
+                .toList();
     }
 }

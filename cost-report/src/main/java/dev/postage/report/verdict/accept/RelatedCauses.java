@@ -31,13 +31,21 @@ final class RelatedCauses {
                         alike(listable.stream(), "$1"),
                         alike(listable.stream().filter(cause -> cause.contains("#")), "$2"))
                 .flatMap(links -> links)
-                .distinct()
-                .forEach(linked -> {
-                    List<String> joined = linked.stream().map(group::get).toList();
-                    group.replaceAll((cause, old) -> joined.contains(old) ? joined.get(0) : old);
-                });
-        return List.copyOf(
-                causes.stream().collect(Collectors.groupingBy(group::get)).values());
+                .forEach(linked ->
+                        linked.forEach(cause -> group.put(leader(cause, group), leader(linked.get(0), group))));
+        return List.copyOf(causes.stream()
+                .collect(Collectors.groupingBy(cause -> leader(cause, group)))
+                .values());
+    }
+
+    /** The find of a union-find, in which each cause points to another of its group, and the leader to itself. */
+    private static String leader(String cause, Map<String, String> group) {
+        String at = cause;
+        while (!group.get(at).equals(at)) {
+            group.put(at, group.get(group.get(at)));
+            at = group.get(at);
+        }
+        return at;
     }
 
     private static Stream<List<String>> alike(Stream<String> causes, String part) {

@@ -10,6 +10,7 @@ import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.runs.SourceVersion;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
@@ -34,7 +35,7 @@ final class AdviceLayoutTest {
     void theRemedyForALongProblemGetsItsOwnLine() throws Exception {
         String text = render("runs SQL in the loop around AbstractBatchOperation.java:224, 12 times per message");
 
-        assertThat(text.lines()).allMatch(line -> line.length() <= Screen.COLUMNS);
+        assertThat(text.lines()).allMatch(line -> line.length() <= LineBreaks.COLUMNS);
         assertThat(text).containsSubsequence("12 times per message.\n", REMEDY);
     }
 

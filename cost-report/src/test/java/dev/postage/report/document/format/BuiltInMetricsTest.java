@@ -140,7 +140,7 @@ final class BuiltInMetricsTest {
                 .contains("Also per message: 1 SQL statement.", "`select ... from line l where l.order_id=?`")
                 .doesNotContain("N+1");
         assertThat(TerminalReport.render(report, false, new Verbosity(true, false)))
-                .contains(query);
+                .containsIgnoringWhitespaces(query);
     }
 
     @Test

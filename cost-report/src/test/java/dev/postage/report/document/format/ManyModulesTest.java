@@ -33,21 +33,21 @@ final class ManyModulesTest {
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
         assertThat(text)
                 .containsPattern("23 other modules +23 +2,300 +6,900 +\\+200.0 % +23 pass")
-                .contains("A test timed out.", "27 further notes");
+                .contains("A test timed out.", "and 27 more notes");
     }
 
     @Test
     void showsTheFirstCausesOnOneScreen() throws Exception {
         String text = TerminalReport.render(report(10), false);
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
-        assertThat(text).contains("Till0", "Till1", "8 further causes", "A test timed out.", "10 fail");
+        assertThat(text).contains("Till0", "Till1", "Till2", "and 7 more causes", "A test timed out.", "10 fail");
     }
 
     @Test
     void foldsTheRestInMarkdown() throws Exception {
-        String[] parts = MarkdownReport.render(report(10)).split("<summary>Details</summary>", 2);
-        assertThat(parts[0]).contains("Till0", "27 other modules").doesNotContain("Till9", "module29");
-        assertThat(parts[1]).contains("Till9", "module29");
+        String[] parts = MarkdownReport.render(report(10)).split("<details>", 2);
+        assertThat(parts[0]).contains("Till0", "Till4").doesNotContain("Till5", "module29");
+        assertThat(parts[1]).contains("and 5 more causes", "Till9", "27 other modules", "module29");
     }
 
     private static ReportDocument report(int failing) throws DocumentException {

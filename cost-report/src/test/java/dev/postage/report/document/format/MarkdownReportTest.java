@@ -68,6 +68,9 @@ final class MarkdownReportTest {
         assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(MarkdownReport.MOST_BYTES);
         assertThat(text)
                 .startsWith("### \u274c Postage, 800 scenarios: 400 pass (no limits), 400 fail (error)\n")
-                .containsPattern("Omitted to fit GitHub's size limit: .*Failed");
+                .contains(
+                        "- `failed-0`: ",
+                        "\nand 397 more scenarios\n",
+                        "Omitted to fit GitHub's size limit: All other metrics");
     }
 }

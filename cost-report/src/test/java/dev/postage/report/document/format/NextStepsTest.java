@@ -38,7 +38,8 @@ final class NextStepsTest {
 
     @Test
     void aBreachSaysHowToSeeCallers() throws Exception {
-        assertThat(formats(gate(1))).allSatisfy(text -> assertThat(text).contains("postage flame ... --baseline main"));
+        assertThat(formats(gate(1)))
+                .allSatisfy(text -> assertThat(text).containsIgnoringWhitespaces("postage flame ... --baseline main"));
         assertThat(formats(gate(0))).allSatisfy(text -> assertThat(text).doesNotContain("To see the call paths"));
     }
 

@@ -7,6 +7,7 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.document.JarChange;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.SampleReports;
@@ -53,7 +54,8 @@ final class OneScreenTest {
         assertFits(TerminalReport.render(report, false));
         assertFits(TestOutput.render(report));
         assertThat(Printed.verbose(report))
-                .contains("sql.statements<=", "waits.micros<=", "handoffs<=", "retained.bytes<=", "Long".repeat(40));
+                .contains("sql.statements<=", "waits.micros<=", "handoffs<=", "retained.bytes<=")
+                .containsIgnoringWhitespaces("Long".repeat(40));
     }
 
     @Test
@@ -91,7 +93,7 @@ final class OneScreenTest {
 
     @Test
     void wrappingKeepsUnitsAndTheExitCodeInOnePiece() {
-        assertThat(new Screen(20, 1, Screen.Detail.ALL).wrap("it has grown by 5.0 % in all (exit code 3)", 0))
+        assertThat(LineBreaks.wrap("it has grown by 5.0 % in all (exit code 3)", 20))
                 .containsExactly("it has grown by", "    5.0 % in all", "    (exit code 3)");
     }
 

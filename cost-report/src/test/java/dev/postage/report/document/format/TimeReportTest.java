@@ -140,7 +140,7 @@ final class TimeReportTest {
                         HtmlReport.render(report, List.of()),
                         JUnitXml.render(report),
                         TestOutput.render(report)))
-                .allSatisfy(text -> assertThat(text)
+                .allSatisfy(text -> assertThat(Printed.unwrapped(text))
                         .containsOnlyOnce("Instructions grew by 170.0 %, but their default limit is waived because the"
                                 + " estimated time clearly fell, from about 100 ns to 40 ns."));
         assertThat(TerminalReport.render(report, false))

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Report;
@@ -34,7 +35,7 @@ final class BaselineNotesTest {
         SampleProgram elsewhere = at(consumer(101, 1, 16), "b")
                 .fingerprint("program.at.user", "b")
                 .fingerprint("program.at.host", "a");
-        assertThat(table(elsewhere))
+        assertThat(Printed.unwrapped(table(elsewhere)))
                 .contains("raw: the baseline was recorded with a different working directory, a different user name,"
                         + " which can change the cost if the program reads it.\n");
     }

@@ -11,6 +11,7 @@ import dev.postage.report.document.format.HtmlReport;
 import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.document.text.RangeFormatter;
+import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleTimings;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,6 @@ final class TimingReportTest {
     }
 
     private static String text(ReportDocument report) {
-        return TerminalReport.render(report, false);
+        return Printed.unwrapped(TerminalReport.render(report, false));
     }
 }

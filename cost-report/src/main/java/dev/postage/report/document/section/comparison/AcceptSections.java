@@ -8,6 +8,7 @@ import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.Severity;
@@ -29,9 +30,7 @@ public final class AcceptSections {
 
     public static List<Section> of(ReportDocument report) {
         List<Acceptance> all = new Account(report).acceptances();
-        Content accepted = new Content();
-        byLine(all.stream().filter(Acceptance::accepted))
-                .forEach(each -> accepted.add(sentence(each, " is within the ")));
+        Content accepted = sentences(all.stream().filter(Acceptance::accepted), " is within the ");
         List<Acceptance> open = all.stream().filter(each -> !each.accepted()).toList();
         Content offer = all.isEmpty() ? LimitOptions.offer(report) : open.isEmpty() ? new Content() : offer(open);
         return List.of(
@@ -40,18 +39,26 @@ public final class AcceptSections {
     }
 
     private static Content offer(List<Acceptance> open) {
-        Content content = new Content();
-        byLine(open.stream().filter(each -> each.given().isPresent()))
-                .forEach(each -> content.add(sentence(each, " exceeds the ")));
-        Collection<List<Acceptance>> lines = byLine(open.stream());
-        String what = lines.size() == 1 ? "this line" : "these lines, one for each change that adds to it,";
-        return content.paragraph("If this growth is intended, add " + what + " to a commit message:")
-                .add(new Block.Verbatim(lines.stream()
-                        .map(each -> PlainText.printable(AcceptLine.KEY + ": "
-                                + AcceptLine.list(
-                                        each.stream().map(Acceptance::cause).toList()) + " "
-                                + each.get(0).suggested()))
-                        .toList()));
+        Collection<List<Acceptance>> changes = byLine(open.stream());
+        List<String> lines = changes.stream()
+                .flatMap(each -> AcceptLine.written(
+                        each.stream().map(Acceptance::cause).toList(),
+                        each.get(0).suggested(),
+                        LineBreaks.COLUMNS)
+                        .stream())
+                .map(PlainText::printable)
+                .toList();
+        String what = lines.size() == 1
+                ? "this line"
+                : lines.size() > changes.size() ? "these lines" : "these lines, one for each change that adds to it,";
+        return sentences(open.stream().filter(each -> each.given().isPresent()), " exceeds the ")
+                .paragraph("If this growth is intended, add " + what + " to a commit message:")
+                .add(new Block.Verbatim(lines));
+    }
+
+    private static Content sentences(Stream<Acceptance> causes, String verb) {
+        return new Content()
+                .series("change", List.copyOf(byLine(causes)), line -> new Content().add(sentence(line, verb)));
     }
 
     private static Collection<List<Acceptance>> byLine(Stream<Acceptance> causes) {

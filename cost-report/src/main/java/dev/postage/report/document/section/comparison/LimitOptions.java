@@ -3,6 +3,7 @@ package dev.postage.report.document.section.comparison;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
@@ -17,8 +18,6 @@ import java.util.stream.Stream;
 final class LimitOptions {
     /** A limit for {@code *} loosens every row, so it is only offered for a single row, or if more than this many have grown. */
     private static final int MAX_NAMED = 2;
-
-    private static final int COLUMNS = 120;
 
     private LimitOptions() {}
 
@@ -47,7 +46,7 @@ final class LimitOptions {
         List<String> lines = new ArrayList<>(options.subList(0, 1));
         for (String option : options.subList(1, options.size())) {
             String last = lines.remove(lines.size() - 1);
-            boolean fits = (last + " " + option + " \\").length() <= COLUMNS;
+            boolean fits = (last + " " + option + " \\").length() <= LineBreaks.COLUMNS;
             lines.addAll(fits ? List.of(last + " " + option) : List.of(last + " \\", option));
         }
         return lines;

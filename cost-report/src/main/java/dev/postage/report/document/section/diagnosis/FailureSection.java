@@ -22,6 +22,8 @@ import dev.postage.report.document.text.Headline;
 import dev.postage.report.document.text.MetricFormatter;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Severity;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,21 +33,14 @@ public final class FailureSection {
 
     /** The broken limits and their causes. Only a verbose report shows SQL statements in full. */
     public static Section of(ReportDocument report, boolean verbose) {
-        Content content = new Content();
-        for (Measured measured : report.measured()) {
-            List<LimitCheck> broken = Breaches.ranked(measured);
-            if (!broken.isEmpty()) {
-                Content limits = Diagnosis.of(measured)
-                        .gap()
-                        .add(LimitSections.broken(broken, Sides.of(report, measured), SizeSections.atSize(measured)))
-                        .add(Diagnosis.sideEffects(measured));
-                Breaches.widened(broken).ifPresent(limits::explanation);
-                content.add(new Block.Subsection(
-                        measured.name(),
-                        Headline.of(measured),
-                        limits.add(where(report, measured, verbose)).blocks()));
-            }
-        }
+        List<Measured> broken = report.measured().stream()
+                .filter(measured -> !Breaches.ranked(measured).isEmpty())
+                .toList();
+        Content content = new Content()
+                .series(
+                        "scenario",
+                        Block.Series.ranked(broken, FailureSection::growth),
+                        measured -> breach(report, measured, verbose));
         List<String> advice = breaches(report)
                 .flatMap(measured -> Advice.toAccept(report, measured).stream())
                 .distinct()
@@ -54,6 +49,25 @@ public final class FailureSection {
             advice.forEach(content.gap()::paragraph);
         }
         return new Section(Text.of("Broken limits").in(Tone.BAD), "", false, Prominence.PROBLEM, content.blocks());
+    }
+
+    private static BigDecimal growth(Measured measured) {
+        LimitCheck worst = Breaches.ranked(measured).get(0);
+        return Severity.factor(worst.actual(), worst.before());
+    }
+
+    private static Content breach(ReportDocument report, Measured measured, boolean verbose) {
+        List<LimitCheck> broken = Breaches.ranked(measured);
+        Content limits = Diagnosis.of(measured)
+                .gap()
+                .add(LimitSections.broken(broken, Sides.of(report, measured), SizeSections.atSize(measured)))
+                .add(Diagnosis.sideEffects(measured));
+        Breaches.widened(broken).ifPresent(limits::explanation);
+        return new Content()
+                .add(new Block.Subsection(
+                        measured.name(),
+                        Headline.of(measured),
+                        limits.add(where(report, measured, verbose)).blocks()));
     }
 
     /** The paths, statements or types behind a breach, and its source lines. If no line can be blamed, the methods that grew most. */

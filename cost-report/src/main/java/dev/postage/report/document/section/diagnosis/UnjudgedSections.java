@@ -74,11 +74,12 @@ public final class UnjudgedSections {
 
     private static Section section(
             ReportDocument report, String title, Predicate<Measured> applies, Function<Measured, Content> explanation) {
-        Content content = new Content();
-        report.measured().stream()
-                .filter(applies)
-                .forEach(measured -> content.subsection(measured.name(), explanation.apply(measured)));
-        return content.toSection(title, Tone.WARNING, Prominence.PROBLEM);
+        return new Content()
+                .series(
+                        "scenario",
+                        report.measured().stream().filter(applies).toList(),
+                        measured -> new Content().subsection(measured.name(), explanation.apply(measured)))
+                .toSection(title, Tone.WARNING, Prominence.PROBLEM);
     }
 
     private static boolean repeatsItsService(ReportDocument report, Measured row) {

@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,21 +56,22 @@ public final class SuiteFailures {
                     new SuiteStatements(suite, tables, verbosity.verbose() || verbosity.allTests()).ofBreaches());
         }
         Content content = failures.tables(report.suites()).add(statements);
+        List<TestSuite.Check> checks = failures.checks();
+        String size = size(checks);
         Content remainder = GrowthSections.ofSuites(report, true);
         if (!remainder.isEmpty()) {
             content.gap().add(remainder);
         }
         if (!content.isEmpty()) {
-            Optional<String> advice = failures.checks().isEmpty()
-                    ? Advice.toAcceptRemainder(report)
-                    : Advice.toAcceptSuites(report, failures.checks());
+            Optional<String> advice =
+                    checks.isEmpty() ? Advice.toAcceptRemainder(report) : Advice.toAcceptSuites(report, checks);
             advice.ifPresent(content.gap()::paragraph);
         }
         return content.toSection(
                         report.hasOnlySuites() ? "Broken limits" : "Broken limits in tests",
                         Tone.BAD,
                         Prominence.PROBLEM)
-                .withRemark(failures.size().isEmpty() ? sizeOfRemainder(report) : failures.size());
+                .withRemark(size.isEmpty() ? sizeOfRemainder(report) : size);
     }
 
     private static String sizeOfRemainder(ReportDocument report) {
@@ -94,8 +96,8 @@ public final class SuiteFailures {
     }
 
     /** The worst growth, for the first line; empty without a baseline. */
-    private String size() {
-        return checks().stream()
+    private static String size(List<TestSuite.Check> checks) {
+        return checks.stream()
                 .filter(check -> check.baseline()
                         .filter(before -> before.compareTo(check.actual()) < 0)
                         .isPresent())
@@ -149,17 +151,24 @@ public final class SuiteFailures {
                 one.code(),
                 Stream.concat(one.tests().stream(), other.tests().stream()).toList(),
                 one.alternatives().stream()
-                        .filter(other.alternatives()::contains)
+                        .filter(Set.copyOf(other.alternatives())::contains)
                         .toList());
     }
 
     private Content tables(List<TestSuite> suites) {
-        Content content = new Content();
-        causes.forEach((code, cause) -> content.gap()
-                .add(new Block.Paragraph(
-                        Text.code(CauseFormatter.name(code)).then(CauseFormatter.afterName(cause, suites) + ":")))
-                .labelled("", SuiteTables.checks(explained.getOrDefault(code, List.of())))
-                .indented(alternatives(cause)));
+        CauseFormatter formatter = new CauseFormatter(suites);
+        List<Cause> ranked = Block.Series.ranked(
+                causes.values(), cause -> SuiteTables.growth(explained.getOrDefault(cause.code(), List.of())));
+        Content content = new Content()
+                .series(
+                        "cause",
+                        ranked,
+                        cause -> new Content()
+                                .gap()
+                                .add(new Block.Paragraph(Text.code(CauseFormatter.name(cause.code()))
+                                        .then(formatter.afterName(cause) + ":")))
+                                .labelled("", SuiteTables.checks(explained.getOrDefault(cause.code(), List.of())))
+                                .indented(alternatives(cause)));
         return unexplained.isEmpty()
                 ? content
                 : content.gap()

@@ -21,46 +21,49 @@ import java.util.stream.Collectors;
 
 /** The changes that made tests more expensive without failing them, in all suites of a report. */
 public final class SuiteNotices {
-    private static final int MAX_BRIEF = 5;
 
     private final List<TestSuite> suites;
+    private final CauseFormatter formatter;
     private final Map<String, Cause> notices = new LinkedHashMap<>();
     private final Map<String, List<SuiteTables.CheckRow>> rows = new HashMap<>();
 
     public SuiteNotices(List<TestSuite> suites) {
         this.suites = suites;
+        this.formatter = new CauseFormatter(suites);
         suites.stream().filter(suite -> !suite.notices().isEmpty()).forEach(this::add);
     }
 
     private void add(TestSuite suite) {
         SuiteTables tables = new SuiteTables(suite);
         String label = suites.size() > 1 ? suite.withLabel("") : "";
+        Map<TestSuite.TestName, List<TestSuite.Check>> exceeded = suite.exceeded(false);
         for (Cause notice : suite.notices()) {
             notices.merge(notice.code().subject(), notice, SuiteFailures::merged);
             List<SuiteTables.CheckRow> checks =
                     rows.computeIfAbsent(notice.code().subject(), code -> new ArrayList<>());
-            suite.exceeded(notice).forEach(check -> checks.add(tables.row(check, label)));
+            notice.tests().stream()
+                    .flatMap(test -> exceeded.getOrDefault(test, List.of()).stream())
+                    .forEach(check -> checks.add(tables.row(check, label)));
         }
     }
 
-    /** One sentence for each of the first few changes, with the largest growth. An upgrade has no baseline to save. */
+    /** One sentence for each change, with the largest growth. An upgrade has no baseline to save. */
     public Section brief(boolean upgrade) {
         Set<String> accepted = suites.stream()
                 .flatMap(suite -> suite.checked().acceptances().stream())
                 .map(cost -> JarFamily.of(cost.cause()))
                 .collect(Collectors.toSet());
         // an accepted cause has a sentence of its own
-        List<Cause> news = notices.values().stream()
+        List<Cause> news = ranked().stream()
                 .filter(notice -> !accepted.contains(notice.code().subject()))
                 .toList();
         Content content = new Content()
-                .items(news.stream()
-                        .limit(MAX_BRIEF)
-                        .map(notice -> headline(notice).then(largest(notice)))
-                        .toList());
-        if (news.size() > MAX_BRIEF) {
-            content.paragraph(Content.andMore(news.size() - MAX_BRIEF, "change"));
-        }
+                .items(
+                        "change",
+                        news.stream()
+                                .map(notice -> headline(notice).then(largest(notice)))
+                                .toList());
+
         if (!notices.isEmpty() && !upgrade) {
             content.paragraph("To accept this growth, save the baseline again.");
         }
@@ -69,15 +72,29 @@ public final class SuiteNotices {
 
     /** Every change, with a table of at most so many rows. */
     public Section details(Prominence prominence, int maxRows) {
-        Content content = new Content();
-        notices.forEach((code, notice) -> content.gap()
-                .add(new Block.Paragraph(headline(notice).then(":")))
-                .indented(new Content().firstRows(SuiteTables.checks(rows.get(code)), maxRows)));
+        Content content = new Content()
+                .series(
+                        "change",
+                        ranked(),
+                        notice -> new Content()
+                                .gap()
+                                .add(new Block.Paragraph(headline(notice).then(":")))
+                                .indented(new Content()
+                                        .firstRows(
+                                                SuiteTables.checks(
+                                                        rows.get(notice.code().subject())),
+                                                maxRows)));
         return content.toSection("Notices, which would fail a strict gate", Tone.WARNING, prominence);
     }
 
+    private List<Cause> ranked() {
+        return Block.Series.ranked(
+                notices.values(),
+                notice -> SuiteTables.growth(rows.get(notice.code().subject())));
+    }
+
     private Text headline(Cause notice) {
-        return Text.code(CauseFormatter.name(notice.code())).then(CauseFormatter.afterName(notice, suites));
+        return Text.code(CauseFormatter.name(notice.code())).then(formatter.afterName(notice));
     }
 
     private String largest(Cause notice) {

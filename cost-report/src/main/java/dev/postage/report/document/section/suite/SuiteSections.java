@@ -7,6 +7,7 @@ import dev.postage.report.document.TestSuite.Test;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.document.text.MetricFormatter;
@@ -110,8 +111,11 @@ public final class SuiteSections {
             top.gap().paragraph(metrics.get(0).displayName() + " is 0 in every test and listener.");
             return;
         }
-        top.gap().add(tables.costs(tests.subList(0, Math.min(maxTests, tests.size())), metrics));
+        Table table = tables.costs(tests.subList(0, Math.min(maxTests, tests.size())), metrics);
+        top.gap().add(table);
         if (tests.size() > maxTests) {
+            // a format that cuts the table counts its rows, and the next sentence counts the other tests
+            table.listing("row");
             top.paragraph(Content.andMore(tests.size() - maxTests, "test") + " that cost less"
                     + (upgrade ? "" : "; 'postage read --all' lists them here"));
             rest.ifPresent(content -> content.add(tables.costs(tests.subList(maxTests, tests.size()), metrics)));

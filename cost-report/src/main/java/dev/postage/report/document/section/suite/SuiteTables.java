@@ -20,6 +20,7 @@ import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Severity;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -160,6 +161,18 @@ final class SuiteTables {
                 && byName.getOrDefault(check.name(), List.of()).stream()
                         .anyMatch(test -> test.request().isPresent());
         return new CheckRow(name(check.name(), check.descriptor()).then(afterName), check, leads);
+    }
+
+    /** How much the rows have grown together, for ranking their causes. A count that was zero weighs as much as a hundredfold growth. */
+    static BigDecimal growth(List<CheckRow> rows) {
+        return rows.stream()
+                .map(CheckRow::check)
+                .map(check -> check.baseline()
+                                .filter(before -> before.difference() == 0)
+                                .isPresent()
+                        ? BigDecimal.valueOf(100)
+                        : Severity.factor(check.actual(), check.baseline()).subtract(BigDecimal.ONE))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     /** A table of checked limits, which may belong to several suites. */
