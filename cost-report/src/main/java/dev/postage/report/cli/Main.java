@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.LocaleCheck;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.verdict.ExitCode;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public final class Main {
 
         Optional<String> loss = LocaleCheck.loss(arguments);
         if (loss.isPresent()) {
-            System.err.println("postage: " + loss.get());
+            LineBreaks.of("postage: " + loss.get()).forEach(System.err::println);
             System.exit(ExitCode.WRONG_USAGE.code());
         }
         // picocli would load some thirty classes for converters and closures that no option has
@@ -46,7 +47,7 @@ public final class Main {
             console.progress().start(console);
             code = Postage.execute(console, cleanup, arguments);
             if (code == ExitCode.FAILED.code() || code == ExitCode.WRONG_USAGE.code()) {
-                LocaleCheck.damagedFolder().ifPresent(hint -> System.err.println("postage: " + hint));
+                LocaleCheck.damagedFolder().ifPresent(console::note);
             }
         } finally {
             written.countDown();

@@ -1,13 +1,13 @@
 package dev.postage.report.compare;
 
-import dev.postage.report.compare.builds.Steps;
-import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.builds.Steps;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.BaseChoice;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.document.Account;
@@ -56,7 +56,8 @@ public record BranchComparison(
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         Findings findings = new Findings(verdicts, List.of("comparison"));
         try {
-            return findings.unlessStopped(prepared(choice, options, meter, findings).compare(meter, setupHelp));
+            return findings.unlessStopped(
+                    prepared(choice, options, meter, findings).compare(meter, setupHelp));
         } catch (Exception e) {
             if (Findings.isStop(e)) {
                 return findings.stopped();

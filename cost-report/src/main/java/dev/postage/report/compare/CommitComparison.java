@@ -1,13 +1,9 @@
 package dev.postage.report.compare;
 
-import dev.postage.report.compare.sides.Findings;
-import java.util.HashSet;
-import java.util.OptionalLong;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.builds.CommitOptions.Subject;
-import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.costtests.ProjectCostTests;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
@@ -16,16 +12,12 @@ import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.scenarios.ModuleBenchmarks;
 import dev.postage.report.compare.scenarios.ProjectBenchmarks;
 import dev.postage.report.compare.scenarios.ProjectScenarios;
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.compare.suites.CountedSuites;
-import dev.postage.report.compare.suites.MovedTests;
-import dev.postage.report.compare.suites.SavedSuites;
-import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
-import dev.postage.report.compare.suites.SuiteCounter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.code.BuiltCode;
-import dev.postage.report.document.Account;
 import dev.postage.report.document.AdviceFilter;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
@@ -35,15 +27,12 @@ import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Compares what a project's messages and tests cost now with what they cost at one of its commits. For one use on one thread. */
@@ -122,7 +111,8 @@ final class CommitComparison {
         if (!ProjectCostTests.find(modules).isEmpty()) {
             parts.add(COST_TESTS);
         }
-        if (!ModuleBenchmarks.mayExistIn(modules).isEmpty() || modules.stream().anyMatch(ModuleBenchmarks::areListedIn)) {
+        if (!ModuleBenchmarks.mayExistIn(modules).isEmpty()
+                || modules.stream().anyMatch(ModuleBenchmarks::areListedIn)) {
             parts.add(BENCHMARKS);
         }
         return parts;
@@ -188,7 +178,8 @@ final class CommitComparison {
                 .filter(name -> !costTests.contains(name))
                 .toList();
         for (int i = 0; i < limits.size(); i++) {
-            if (unmatchedLimits.contains(options.limits().get(i)) && limits.get(i).fitsNone(names)) {
+            if (unmatchedLimits.contains(options.limits().get(i))
+                    && limits.get(i).fitsNone(names)) {
                 throw new LaunchException("a --limit matches no scenario of a postage.yaml. The scenarios are "
                         + String.join(", ", names) + "; cost tests set their limits in @MessageCost");
             }

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  *
  * @param folder for files of this measurement alone
  */
-record TestComparison(Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
+record TestComparison(
+        Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
 
     /** A limit may be meant for any module, and a change that reaches no tests still gets a report. */
     CountedSuites countWorkingTree() throws LaunchException, IOException, InterruptedException {

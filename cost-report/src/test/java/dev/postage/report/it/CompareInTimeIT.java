@@ -1,9 +1,9 @@
 package dev.postage.report.it;
 
-import dev.postage.report.document.Measured;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,7 +97,8 @@ final class CompareInTimeIT {
         CommandLineRun run = shop.compare("off", ".", "--json", json().toString());
 
         assertThat(run.ends(3).out()).contains("shop.Bench#sells", "1,000,000 objects instead of 10");
-        Measured sells = ReportDocument.read(Files.readString(json())).measured().get(0);
+        Measured sells =
+                ReportDocument.read(Files.readString(json())).measured().get(0);
         assertThat(sells.messages()).isEqualTo(10);
         assertThat(sells.culprits().lines().get(0).method()).isEqualTo("add");
     }
@@ -141,8 +142,8 @@ final class CompareInTimeIT {
                   <build><sourceDirectory>core/src/main/java</sourceDirectory><testSourceDirectory>core/src/test/java</testSourceDirectory></build>
                 </project>
                 """.formatted(
-                dependency.formatted("junit", "junit", "4.13.2"),
-                dependency.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)));
+                        dependency.formatted("junit", "junit", "4.13.2"),
+                        dependency.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)));
         commit(shop, "core/src/test", benchmarks);
         return shop;
     }

@@ -1,14 +1,10 @@
 package dev.postage.report.cli.comparison;
 
-import dev.postage.report.compare.sides.Findings;
-import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.ConsoleProgress;
 import dev.postage.report.cli.session.DocumentWriter;
-import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.Invocation;
 import dev.postage.report.cli.session.Session;
-import dev.postage.report.cli.session.SizedTrees;
 import dev.postage.report.compare.BranchComparison;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.BaseChoice;
@@ -19,6 +15,7 @@ import dev.postage.report.compare.releases.ReleaseBenchmarks;
 import dev.postage.report.compare.releases.ReleaseComparison;
 import dev.postage.report.compare.releases.ReleaseHistory;
 import dev.postage.report.compare.releases.ReleaseMeasurements;
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.Metric;
@@ -30,7 +27,6 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.RunSeries;
-import dev.postage.report.measure.TreeShape;
 import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.measure.timing.Subject;
 import dev.postage.report.verdict.ExitCode;
@@ -40,7 +36,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -87,24 +82,26 @@ public record ComparisonRun(
         Invocation command = typed;
         ReportDocument document;
         try {
-        List<String> pair = ends;
-        Optional<MetricId> drawn = bisected;
-        if (range) {
-            RangeSearch search = new RangeSearch(ends.get(0), ends.get(1), typed, session.console());
-            Bisection.Found found = search.search(releases, bisected);
-            search.announce(library.name(), found);
-            pair = List.of(found.before(), found.after());
-            drawn = Optional.of(found.metric());
-            command = search.comparing(found.before(), found.after());
-        }
-        ReleaseComparison comparison = ReleaseComparison.of(releases, pair.get(0), pair.get(1), limits, findings);
-        if (flame.isPresent()) {
-            new ReleaseFlame(session, messages).draw(
-                    releases,
-                    comparison,
-                    drawn.filter(metric -> metric.type().belongsToMethods()).orElse(Metric.INSTRUCTIONS),
-                    flame.get());
-        }
+            List<String> pair = ends;
+            Optional<MetricId> drawn = bisected;
+            if (range) {
+                RangeSearch search = new RangeSearch(ends.get(0), ends.get(1), typed, session.console());
+                Bisection.Found found = search.search(releases, bisected);
+                search.announce(library.name(), found);
+                pair = List.of(found.before(), found.after());
+                drawn = Optional.of(found.metric());
+                command = search.comparing(found.before(), found.after());
+            }
+            ReleaseComparison comparison = ReleaseComparison.of(releases, pair.get(0), pair.get(1), limits, findings);
+            if (flame.isPresent()) {
+                new ReleaseFlame(session, messages)
+                        .draw(
+                                releases,
+                                comparison,
+                                drawn.filter(metric -> metric.type().belongsToMethods())
+                                        .orElse(Metric.INSTRUCTIONS),
+                                flame.get());
+            }
             document = findings.unlessStopped(
                     comparison.document().withTimings(timed ? List.of(timing(releases, comparison)) : List.of()));
         } catch (Exception e) {
@@ -115,7 +112,9 @@ public record ComparisonRun(
         }
         int exitCode = write(document);
         if (writer.isVerbose() && flame.isEmpty() && exitCode == ExitCode.LIMIT_BREACHED.code()) {
-            writer.terminal().println("\nDraw a flame graph of the change with: " + new ReleaseFlame(session, messages).addedTo(command));
+            writer.terminal()
+                    .println("\nDraw a flame graph of the change with: "
+                            + new ReleaseFlame(session, messages).addedTo(command));
         }
         return exitCode;
     }
@@ -200,7 +199,7 @@ public record ComparisonRun(
                 console.environment(),
                 writer.destinations(),
                 session.cleanup(),
-                base -> console.err().println("Comparing the working tree with " + base),
+                base -> console.say("Comparing the working tree with " + base),
                 console.progress(),
                 new EarlyVerdicts(console));
         SideMeter meter = new SideMeter(session, new RunSeries(messages.deliveries(), false, 1), messages, timed);

@@ -75,7 +75,7 @@ public record RangeSearch(String first, String last, Invocation typed, Console c
 
     @Override
     public void failed(String version, String reason) {
-        console.err().println(version + ": left out, " + reason);
+        console.say(version + ": left out, " + reason);
     }
 
     /**

@@ -1,47 +1,24 @@
 package dev.postage.report.cli.comparison;
 
-import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.baseline.RecordedTree;
-import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.ConsoleProgress;
-import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.Invocation;
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.cli.session.SizedTrees;
-import dev.postage.report.compare.BranchComparison;
-import dev.postage.report.compare.builds.CommitOptions;
-import dev.postage.report.compare.git.BaseChoice;
-import dev.postage.report.compare.releases.Bisection;
-import dev.postage.report.compare.releases.ClientProgram;
 import dev.postage.report.compare.releases.MeasuredRelease;
-import dev.postage.report.compare.releases.ReleaseBenchmarks;
 import dev.postage.report.compare.releases.ReleaseComparison;
-import dev.postage.report.compare.releases.ReleaseHistory;
 import dev.postage.report.compare.releases.ReleaseMeasurements;
-import dev.postage.report.compare.sides.SideMeter;
-import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.Timing;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Engine;
 import dev.postage.report.measure.MessageCount;
-import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.TreeShape;
-import dev.postage.report.measure.timing.SecondOpinion;
-import dev.postage.report.measure.timing.Subject;
-import dev.postage.report.verdict.ExitCode;
-import dev.postage.report.verdict.LimitException;
-import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Draws the change between two releases as a flame graph.

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Shows on {@code err} how a measurement proceeds, and the last lines of a program that failed. */
@@ -59,16 +58,15 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
     @Override
     public void scenarioRepeats(String scenario) {
         if (!console.showsProgress()) {
-            console.err()
-                    .println("measuring " + scenario
-                            + " again on its own, because its result was not exact while other scenarios ran");
+            console.say("measuring " + scenario + " again on its own, because it was not exact beside other scenarios");
         }
     }
 
     /** Synchronized so that parallel runs show their numbers in order. */
     @Override
     public synchronized void runBegins(String scenario, long deliveries) {
-        activity.describe(purpose + console.progress().runs().next() + " (" + scenario + " with n = " + deliveries + ")");
+        activity.describe(
+                purpose + console.progress().runs().next() + " (" + scenario + " with n = " + deliveries + ")");
     }
 
     @Override

@@ -1,7 +1,8 @@
 package dev.postage.report.cli.session;
 
-import dev.postage.report.document.format.GitHubAnnotations;
 import dev.postage.report.compare.builds.Steps;
+import dev.postage.report.document.format.GitHubAnnotations;
+import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.PlainText;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -30,7 +31,6 @@ public final class Progress implements Steps {
     private static final String PREFIX = "postage: [";
 
     private static final String VARIABLE = "POSTAGE_PROGRESS";
-    private static final int LOG_COLUMNS = 120;
     private static final Duration TICK = Duration.ofSeconds(1);
 
     /** A quick command that has no steps leaves nothing in a log. */
@@ -130,7 +130,7 @@ public final class Progress implements Steps {
         PrintStream stream = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         boolean live = console.showsProgress();
         // some terminals wrap as soon as the last column is filled
-        int columns = live ? Math.min(console.width() - 1, LOG_COLUMNS) : LOG_COLUMNS;
+        int columns = live ? Math.min(console.width() - 1, LineBreaks.COLUMNS) : LineBreaks.COLUMNS;
         long startNs = System.nanoTime();
         showOn(new Display(stream, live, columns, () -> Duration.ofNanos(System.nanoTime() - startNs)));
         Thread printer = new Thread(this::tickForever, "progress");

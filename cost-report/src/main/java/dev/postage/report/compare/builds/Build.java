@@ -1,6 +1,5 @@
 package dev.postage.report.compare.builds;
 
-import java.util.function.LongConsumer;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.XmlFile;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -80,7 +80,8 @@ public final class Build {
      * @param testsDone gets the number of finished tests now and then, on another thread
      * @throws LaunchException if there is no build file, or the tool cannot be started
      */
-    public BuildResult run(TestSelection tests, LongConsumer testsDone) throws LaunchException, IOException, InterruptedException {
+    public BuildResult run(TestSelection tests, LongConsumer testsDone)
+            throws LaunchException, IOException, InterruptedException {
         if (first) {
             repository.included().addTo(secrets);
         }
@@ -105,7 +106,8 @@ public final class Build {
                 .count();
     }
 
-    private BuildResult runOnce(TestSelection tests, LongConsumer testsDone) throws LaunchException, IOException, InterruptedException {
+    private BuildResult runOnce(TestSelection tests, LongConsumer testsDone)
+            throws LaunchException, IOException, InterruptedException {
         request(tests);
         BuildTool tool = isMaven() ? MavenTool.in(folder(), checkout, cleanup) : new GradleTool(folder(), cleanup);
         List<String> words = new ArrayList<>(List.of("-Dpostage.cost=" + tests.costMode()));

@@ -1,6 +1,5 @@
 package dev.postage.report.compare.builds;
 
-import java.util.Optional;
 import dev.postage.report.compare.tools.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

@@ -61,8 +61,8 @@ final class BuildWatcher implements AutoCloseable {
             return;
         }
         if (testing && !closed) {
-            testsDone.accept(
-                    outcomes + reports.values().stream().mapToLong(Report::tests).sum());
+            testsDone.accept(outcomes
+                    + reports.values().stream().mapToLong(Report::tests).sum());
         }
     }
 
@@ -97,7 +97,9 @@ final class BuildWatcher implements AutoCloseable {
             if (folder.equals(file.getParent())
                     && reports.getOrDefault(file, new Report(0, 0)).bytes() != bytes) {
                 String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-                reports.put(file, new Report(bytes, TEST_CASE.matcher(text).results().count()));
+                reports.put(
+                        file,
+                        new Report(bytes, TEST_CASE.matcher(text).results().count()));
             }
         }
     }

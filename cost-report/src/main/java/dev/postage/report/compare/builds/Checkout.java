@@ -1,10 +1,10 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.document.text.PlainText;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,8 +38,7 @@ public final class Checkout {
     /**
      * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
      */
-    public Checkout(
-            WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Steps steps) {
+    public Checkout(WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Steps steps) {
         this.repository = repository;
         // Gradle names a project after its folder
         this.root = folder.resolve("checkout")

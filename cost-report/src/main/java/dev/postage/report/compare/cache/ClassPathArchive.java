@@ -13,13 +13,13 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.nio.file.ProviderNotFoundException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -102,8 +102,7 @@ public record ClassPathArchive(List<Path> entries) {
         zip.write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Optional<Path> original(Path file, String name, Map<String, List<Path>> sources)
-            throws IOException {
+    private static Optional<Path> original(Path file, String name, Map<String, List<Path>> sources) throws IOException {
         for (Path source : sources.getOrDefault(String.valueOf(file.getFileName()), List.of())) {
             if (source.endsWith(name) && Files.mismatch(source, file) < 0) {
                 return Optional.of(source);

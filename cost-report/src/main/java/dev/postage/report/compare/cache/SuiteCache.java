@@ -134,7 +134,8 @@ public final class SuiteCache {
      *
      * @param libraries further jars that the results depend on
      */
-    public String key(Commit commit, String build, Map<String, List<Jar>> modules, CountedSuites run, List<Path> libraries)
+    public String key(
+            Commit commit, String build, Map<String, List<Jar>> modules, CountedSuites run, List<Path> libraries)
             throws LaunchException, IOException, InterruptedException {
         StringBuilder key = new StringBuilder(key(commit, build, modules, run));
         for (Path library : libraries) {

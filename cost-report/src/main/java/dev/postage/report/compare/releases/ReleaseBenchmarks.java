@@ -1,9 +1,9 @@
 package dev.postage.report.compare.releases;
 
-import dev.postage.report.compare.sides.Findings;
-import dev.postage.report.compare.sides.Rounds;
 import dev.postage.report.compare.libraries.ChangedPackages;
 import dev.postage.report.compare.sides.BenchmarkComparison;
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.sides.Rounds;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.cost.Expectation;
@@ -44,7 +44,8 @@ public record ReleaseBenchmarks(ReleaseMeasurements releases, boolean ownLength)
         List<String> unchecked = new ArrayList<>();
         BenchmarkComparison comparison = new BenchmarkComparison(
                 releases.meter(), releases.side(before, old), releases.side(after, present), unchecked);
-        List<ScenarioResult> results = new ArrayList<>(comparison.results(limits, changed, Optional.empty(), Rounds.single(verdicts -> findings.add("", verdicts))));
+        List<ScenarioResult> results = new ArrayList<>(comparison.results(
+                limits, changed, Optional.empty(), Rounds.single(verdicts -> findings.add("", verdicts))));
         if (results.isEmpty()) {
             throw new LaunchException("nothing was measured. " + String.join(" ", unchecked));
         }

@@ -1,6 +1,5 @@
 package dev.postage.report.compare.scenarios;
 
-import java.util.stream.Stream;
 import dev.postage.report.compare.sides.Rounds;
 import dev.postage.report.launch.process.TimeLimit;
 import dev.postage.report.measure.RunBudget;
@@ -11,6 +10,7 @@ import dev.postage.report.verdict.ScenarioResult;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Admits the benchmarks of a module, in their order, until they have used up an allowance. Amounts are efforts as

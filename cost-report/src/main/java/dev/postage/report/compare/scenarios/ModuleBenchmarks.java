@@ -38,7 +38,11 @@ import java.util.stream.Collectors;
  * @param notes where the selection falls short of what the module has
  */
 public record ModuleBenchmarks(
-        Optional<ScenarioSelection> selection, boolean listed, Map<String, String> inputs, BenchmarkCode code, List<String> notes) {
+        Optional<ScenarioSelection> selection,
+        boolean listed,
+        Map<String, String> inputs,
+        BenchmarkCode code,
+        List<String> notes) {
     static final ModuleBenchmarks NONE =
             new ModuleBenchmarks(Optional.empty(), false, Map.of(), BenchmarkCode.NONE, List.of());
 
@@ -112,7 +116,9 @@ public record ModuleBenchmarks(
             return mayExistIn(module) ? found(module) : NONE;
         } catch (IllegalArgumentException e) {
             return new ModuleBenchmarks(
-                    Optional.empty(), false, Map.of(),
+                    Optional.empty(),
+                    false,
+                    Map.of(),
                     BenchmarkCode.NONE,
                     List.of(module.label("benchmarks") + " were not checked: " + e.getMessage() + "."));
         }
@@ -138,13 +144,15 @@ public record ModuleBenchmarks(
         return cases.isEmpty() ? NONE : of(Benchmarks.selection(cases, Expectation.OPEN), false, notes);
     }
 
-    private static ModuleBenchmarks of(ScenarioSelection selection, boolean listed, List<String> notes) throws IOException {
+    private static ModuleBenchmarks of(ScenarioSelection selection, boolean listed, List<String> notes)
+            throws IOException {
         BenchmarkInputs reader = new BenchmarkInputs();
         Map<String, String> inputs = new HashMap<>();
         for (ConfiguredScenario benchmark : selection.scenarios()) {
             inputs.put(benchmark.name(), reader.of(new BenchmarkCase(benchmark.plan())));
         }
-        return new ModuleBenchmarks(Optional.of(selection), listed, inputs, BenchmarkCode.of(selection.scenarios()), notes);
+        return new ModuleBenchmarks(
+                Optional.of(selection), listed, inputs, BenchmarkCode.of(selection.scenarios()), notes);
     }
 
     List<ConfiguredScenario> cases() {

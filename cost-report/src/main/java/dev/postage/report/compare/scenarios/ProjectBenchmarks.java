@@ -132,8 +132,9 @@ public record ProjectBenchmarks(
 
     private Candidates ordered(
             BuiltModule module, ModuleBenchmarks before, ModuleBenchmarks after, List<ConfiguredScenario> cases) {
-        List<Path> own =
-                module.benchmarkClassPath().stream().filter(entry -> entry.startsWith(checkout.root())).toList();
+        List<Path> own = module.benchmarkClassPath().stream()
+                .filter(entry -> entry.startsWith(checkout.root()))
+                .toList();
         CallDistances distances = new CallDistances(
                 new ClassFiles(own).all(),
                 methods.edits().changes().stream().map(CodeChange::key).toList());

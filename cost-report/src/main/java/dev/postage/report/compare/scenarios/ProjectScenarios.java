@@ -1,13 +1,13 @@
 package dev.postage.report.compare.scenarios;
 
-import dev.postage.report.compare.sides.Findings;
-import dev.postage.report.compare.sides.Rounds;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.methods.ScenarioMethods;
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.sides.Rounds;
 import dev.postage.report.compare.sides.Side;
 import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.compare.sides.TwoSides;
@@ -77,7 +77,8 @@ public record ProjectScenarios(
     private ReportDocument compare(SideMeter meter, Side before, Side after, Rounds rounds)
             throws LaunchException, IOException, InterruptedException {
         TwoSides sides = new TwoSides(meter, ProjectScenarios::series, before, after, limits);
-        TwoSides.Reports reports = sides.tabulate(sides.compare(List.of(), rounds), new ScenarioMethods(methods, Set.of()));
+        TwoSides.Reports reports =
+                sides.tabulate(sides.compare(List.of(), rounds), new ScenarioMethods(methods, Set.of()));
         for (ScenarioResult result : reports.before().results()) {
             if (result instanceof Failed failed) {
                 findings.notes().add(failed.scenario() + " fails with " + base.name() + ": " + failed.reason());
@@ -85,8 +86,9 @@ public record ProjectScenarios(
         }
         for (Judged judged : reports.after().judged()) {
             if (judged.baseline().isEmpty()) {
-                findings.notes().add(judged.scenario() + " was not measured with " + base.name()
-                        + ": there is nothing to compare it with.");
+                findings.notes()
+                        .add(judged.scenario() + " was not measured with " + base.name()
+                                + ": there is nothing to compare it with.");
             }
         }
         List<Cost> old = costs(reports.before());

@@ -1,29 +1,15 @@
 package dev.postage.report.compare.sides;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Set;
-import dev.postage.report.measure.StoppedException;
-import dev.postage.report.baseline.BaselineFile;
-import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.compare.sides.SideMeter.Task;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Owners;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.measure.LineRun;
 import dev.postage.report.measure.PlannedScenario;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
-import dev.postage.report.measure.StartupLines;
-import dev.postage.report.measure.heap.LeakFinder;
-import dev.postage.report.runs.OwnCode;
-import dev.postage.report.verdict.BlockedTimeCheck;
-import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
@@ -32,20 +18,19 @@ import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
-import java.util.function.BiFunction;
 
 /** Makes the runs of either side of a comparison, so that a case does the same number of messages on both. Not thread-safe. */
 final class SideRuns {
@@ -56,7 +41,11 @@ final class SideRuns {
     private final Map<String, Long> operations = new HashMap<>();
 
     /** @param judge gives the verdict on a benchmark's cost, with its own limits */
-    SideRuns(SideMeter meter, Function<Side, RunSeries> series, List<ScopedLimit> limits, BiFunction<Cost, List<Limit>, Judged> judge) {
+    SideRuns(
+            SideMeter meter,
+            Function<Side, RunSeries> series,
+            List<ScopedLimit> limits,
+            BiFunction<Cost, List<Limit>, Judged> judge) {
         this.meter = meter;
         this.series = series;
         this.limits = limits;

@@ -1,48 +1,38 @@
 package dev.postage.report.compare.sides;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Set;
-import dev.postage.report.measure.StoppedException;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.compare.sides.SideMeter.Task;
-import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
-import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
-import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.LineRun;
-import dev.postage.report.measure.PlannedScenario;
-import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.StartupLines;
+import dev.postage.report.measure.StoppedException;
 import dev.postage.report.measure.heap.LeakFinder;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.verdict.BlockedTimeCheck;
 import dev.postage.report.verdict.Culprits;
-import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -82,7 +72,8 @@ public final class TwoSides {
      * @param packages the packages whose lines are charged; empty for the program's own
      * @throws LaunchException if a side cannot be activated, or fails while blocked time is being confirmed
      */
-    public Reports compare(List<String> packages, Rounds rounds) throws LaunchException, IOException, InterruptedException {
+    public Reports compare(List<String> packages, Rounds rounds)
+            throws LaunchException, IOException, InterruptedException {
         List<ScenarioResult> old = new ArrayList<>();
         List<ScenarioResult> now = new ArrayList<>();
         List<String> waiting = new ArrayList<>(after.selection().names());
@@ -117,7 +108,10 @@ public final class TwoSides {
             rounds.counted(old.results(), verdicts(e.report()));
             throw e;
         }
-        Stream.of(old, now).flatMap(report -> report.judged().stream()).map(Judged::cost).forEach(runs::keepLength);
+        Stream.of(old, now)
+                .flatMap(report -> report.judged().stream())
+                .map(Judged::cost)
+                .forEach(runs::keepLength);
         old = runs.shortened(before, old);
         earlier.putAll(costs(old));
         now = runs.shortened(after, now);

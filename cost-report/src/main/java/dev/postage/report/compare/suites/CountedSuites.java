@@ -1,9 +1,9 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.measure.RunBudget;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.measure.RunBudget;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.util.ArrayList;

@@ -38,8 +38,7 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
      */
     public CountedSuites count(List<Path> modules) throws LaunchException, IOException, InterruptedException {
         String step = modules.isEmpty() ? "testing" : "repeating the tests of";
-        BuildResult first =
-                checkout.run(step, commit, TestSelection.ordinary(modules, Set.of(), agent(false)));
+        BuildResult first = checkout.run(step, commit, TestSelection.ordinary(modules, Set.of(), agent(false)));
         TestOutcomes outcomes = TestOutcomes.of(first);
         Set<ReportedTest> failed = outcomes.failures().keySet();
         TestOutcomes plain = again("checking the failed tests of", first, failed, Optional.empty())

@@ -21,10 +21,11 @@ public final class EarlyVerdict {
 
     /** One sentence for each thing that fails the report. */
     public static List<String> findings(ReportDocument report) {
+        CauseFormatter formatter = new CauseFormatter(report.suites());
         Stream<String> causes = report.suites().stream()
                 .filter(suite -> suite.outcome() == ExitCode.LIMIT_BREACHED)
                 .flatMap(suite -> suite.causes().stream())
-                .map(cause -> CauseFormatter.name(cause.code()) + CauseFormatter.afterName(cause, report.suites()));
+                .map(cause -> CauseFormatter.name(cause.code()) + formatter.afterName(cause));
         Stream<String> methods = ChangedMethod.in(report).stream()
                 .filter(ChangedMethod::fails)
                 .map(ChangedMethodWords::new)

@@ -1,10 +1,10 @@
 package dev.postage.report.launch.classpath;
 
-import java.util.Collection;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

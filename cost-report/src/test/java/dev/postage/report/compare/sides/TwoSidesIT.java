@@ -49,7 +49,10 @@ final class TwoSidesIT {
             SideMeter meter = new SideMeter(session, series, MessageCount.exactly(series.deliveries()), false);
             TwoSides sides = new TwoSides(meter, side -> series, allocating(10), allocating(30), List.of());
 
-            Judged judged = sides.compare(List.of(), Rounds.single(verdicts -> {})).after().judged().get(0);
+            Judged judged = sides.compare(List.of(), Rounds.single(verdicts -> {}))
+                    .after()
+                    .judged()
+                    .get(0);
 
             assertThat(judged.cost().lines().calls().growth(CallTrees::steady)).isPresent();
             assertThat(Culprits.of(judged).lines())
