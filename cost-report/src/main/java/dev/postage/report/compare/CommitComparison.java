@@ -206,8 +206,7 @@ final class CommitComparison {
                                 .anyMatch(module -> module.declared().contains(artifact))),
                         Stream.concat(changes.notes().stream(), checkout.notes().stream())
                                 .toList(),
-                        methods.map(all -> all.result(modules, options)).orElse(List.of()),
-                        List.of()));
+                        methods.map(all -> all.result(modules, options)).orElse(List.of())));
     }
 
     private List<Jar> jars(Commit commit) {

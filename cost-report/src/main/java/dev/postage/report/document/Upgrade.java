@@ -24,9 +24,14 @@ public record Upgrade(
         benchmarksOverBudget = List.copyOf(benchmarksOverBudget);
     }
 
+    /** An upgrade that leaves out no benchmarks. */
+    public Upgrade(List<JarChange> jars, List<String> notes, List<ChangedMethod> changedMethods) {
+        this(jars, notes, changedMethods, List.of());
+    }
+
     /** An upgrade that changes none of the project's methods. */
     public Upgrade(List<JarChange> jars, List<String> notes) {
-        this(jars, notes, List.of(), List.of());
+        this(jars, notes, List.of());
     }
 
     /** The union of both, without duplicates. */
