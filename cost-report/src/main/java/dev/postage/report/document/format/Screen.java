@@ -41,6 +41,7 @@ record Screen(int rows, int parts, Detail detail) {
     private static final int USUAL_ROWS = 4;
     private static final int USUAL_LIMITS = 6;
     private static final int FEWEST_LIMITS = 2;
+    private static final int FEWEST_METHODS = 2;
     private static final int SHORT_NAME_WIDTH = 50;
     private static final Screen ENDING = new Screen(USUAL_ROWS, 3, Detail.WHOLE);
 
@@ -129,8 +130,19 @@ record Screen(int rows, int parts, Detail detail) {
     /** The sections to show. The main table goes before the lists of a failure become very short. */
     List<Section> sections(List<Section> all) {
         return all.stream()
-                .filter(section -> rows > 2 || section.prominence() != Prominence.LEAD)
+                .flatMap(section -> rows > 2 || section.prominence() != Prominence.LEAD
+                        ? Stream.of(section)
+                        : firstChangedMethods(section))
                 .toList();
+    }
+
+    /** Every comparison shows what the methods that matter most cost, however little room there is. */
+    private static Stream<Section> firstChangedMethods(Section section) {
+        return section.content().stream()
+                .flatMap(block -> block instanceof Table table && table.noun().equals(Content.CHANGED_METHOD)
+                        ? Stream.of(table.firstRows(Math.min(table.rows().size(), FEWEST_METHODS)))
+                        : Stream.empty())
+                .map(table -> new Content().add(table).toUntitledSection(section.title().plain(), Prominence.LEAD));
     }
 
     /** The blocks to show. */

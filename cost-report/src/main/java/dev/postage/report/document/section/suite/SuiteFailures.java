@@ -1,5 +1,7 @@
 package dev.postage.report.document.section.suite;
 
+import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.Account;
@@ -55,7 +57,7 @@ public final class SuiteFailures {
             statements.add(
                     new SuiteStatements(suite, tables, verbosity.verbose() || verbosity.allTests()).ofBreaches());
         }
-        Content content = failures.tables(report.suites()).add(statements);
+        Content content = failures.tables(report).add(statements);
         List<TestSuite.Check> checks = failures.checks();
         String size = size(checks);
         Content remainder = GrowthSections.ofSuites(report, true);
@@ -155,8 +157,10 @@ public final class SuiteFailures {
                         .toList());
     }
 
-    private Content tables(List<TestSuite> suites) {
-        CauseFormatter formatter = new CauseFormatter(suites);
+    private Content tables(ReportDocument report) {
+        CauseFormatter formatter = new CauseFormatter(report.suites());
+        Set<String> toAccept = new Account(report)
+                .acceptances().stream().map(Acceptance::cause).collect(Collectors.toSet());
         List<Cause> ranked = Block.Series.ranked(
                 causes.values(), cause -> SuiteTables.growth(explained.getOrDefault(cause.code(), List.of())));
         Content content = new Content()
@@ -167,24 +171,34 @@ public final class SuiteFailures {
                                 .gap()
                                 .add(new Block.Paragraph(Text.code(CauseFormatter.name(cause.code()))
                                         .then(formatter.afterName(cause) + ":")))
+                                .indented(alternatives(cause, toAccept, true))
                                 .labelled("", SuiteTables.checks(explained.getOrDefault(cause.code(), List.of())))
-                                .indented(alternatives(cause)));
+                                .indented(alternatives(cause, toAccept, false)));
         return unexplained.isEmpty()
                 ? content
                 : content.gap()
                         .labelled(causes.isEmpty() ? "" : "Other broken limits:", SuiteTables.checks(unexplained));
     }
 
-    private static Content alternatives(Cause cause) {
+    /** @param adding whether to list the other methods that visibly add work, or else all the remaining changes */
+    private static Content alternatives(Cause cause, Set<String> toAccept, boolean adding) {
         Map<String, List<String>> names = cause.alternatives().stream()
+                .filter(other -> addsWork(other, cause.code(), toAccept) == adding)
                 .collect(Collectors.groupingBy(
-                        other -> relation(other, cause.code()),
+                        other -> adding ? "Also adding work" : relation(other, cause.code()),
                         LinkedHashMap::new,
                         Collectors.mapping(CauseFormatter::name, Collectors.toList())));
         Content content = new Content();
         names.forEach((relation, all) ->
                 content.paragraph(relation + ": " + PlainText.abridged(all, ", ", MAX_ALTERNATIVES, "change")));
         return content;
+    }
+
+    private static boolean addsWork(ChangedCode other, ChangedCode cause, Set<String> toAccept) {
+        String name = AcceptLine.nameOf(other.className(), other.method());
+        return other.method().isPresent()
+                && toAccept.contains(name)
+                && !name.equals(AcceptLine.nameOf(cause.className(), cause.method()));
     }
 
     private static String relation(ChangedCode other, ChangedCode cause) {
