@@ -12,8 +12,9 @@ final class PostageCommand {
 
     /** What the command printed, and its exit code. */
     record Answer(int exitCode, String text) {
+        /** The text is wrapped, so a line may end anywhere in the explanation. */
         boolean failedWith(String explanation) {
-            return exitCode != 0 && text.contains(explanation);
+            return exitCode != 0 && text.replaceAll("\\s+", " ").contains(explanation);
         }
     }
 

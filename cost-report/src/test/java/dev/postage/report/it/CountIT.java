@@ -49,7 +49,7 @@ final class CountIT {
         assertThat(run.err())
                 .startsWith("What one message costs, averaged over 100 messages")
                 // the table shortens a long name in its middle; the JSON above has it whole
-                .contains("\ndev.postage.report.....programs.Messages          ")
+                .contains("\ndev.postage.repor...rograms.Messages          ")
                 .doesNotContain("handled");
     }
 

@@ -94,7 +94,9 @@ record Console(Path project, Map<String, String> environment, String classPath) 
 
     /** Joins the lines of each sentence that was wrapped, so that a test need not know where it breaks. */
     private static String unwrapped(String text) {
-        String joined = text.replaceAll("(?m)^(( *)\\S(?:(?!  ).){79,})\\R\\2 {4}(?=\\S)(?!.*  )", "$1 ");
+        String joined = text.replaceAll("(?m)^(( *)\\S(?:(?!  ).){79,})\\R\\2 {4}(?=\\S)(?!.*  )", "$1 ")
+                // the launcher indents only the first line of a failure
+                .replaceAll("(?m)^( {4}=> .{80,})\\R {4}(?=[^\\s|=])", "$1 ");
         return joined.equals(text) ? text : unwrapped(joined);
     }
 }
