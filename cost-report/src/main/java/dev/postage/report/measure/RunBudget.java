@@ -28,6 +28,11 @@ public final class RunBudget {
     /** A run that takes more than so many budgets is worth avoiding even at the price of another JVM, or of precision. */
     private static final long FAR_OVER_FACTOR = 10;
 
+    private static final long CLASSES_OF_SMALL_PROGRAM = 1_500;
+
+    /** Observed in json-schema-validator: a JVM with 3,700 classes takes four to five times as long as a small one. */
+    private static final long EFFORT_PER_CLASS = 70_000;
+
     /** A sleep passes in real time, in which about so many instructions could be counted. */
     private static final long INSTRUCTIONS_PER_MICROSECOND = 100;
 
@@ -42,7 +47,12 @@ public final class RunBudget {
                 .filter(thread -> !thread.included())
                 .mapToLong(thread -> thread.counts().instructions())
                 .sum();
-        return JVM_START + effort(run.whole().total()) + otherThreads;
+        return effortToStart(run) + effort(run.whole().total()) + otherThreads;
+    }
+
+    /** The effort before a JVM's first message. A benchmark's set-up has no counts, but shows in the classes that it loads. */
+    public static long effortToStart(Run run) {
+        return JVM_START + Math.max(0, run.coverage().classes() - CLASSES_OF_SMALL_PROGRAM) * EFFORT_PER_CLASS;
     }
 
     static long effort(Counts counts) {

@@ -38,7 +38,8 @@ final class ManyCausesTest {
 
     @Test
     void keepsTheWorstChangedMethodsBesideManyCauses() throws Exception {
-        String out = TerminalReport.render(new LargeSuite(folder, Shape.CAUSES, SIZE).write().compare(""), false);
+        String out = TerminalReport.render(
+                new LargeSuite(folder, Shape.CAUSES, SIZE).write().compare(""), false);
 
         assertFits(out, 25);
         assertThat(out).containsPattern("\nchanged method .*\n(C\\d+\\.m\\d+\\S+ .* 100 -> 900 .* FAIL\n){2}");

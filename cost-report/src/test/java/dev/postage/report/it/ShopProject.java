@@ -92,7 +92,10 @@ record ShopProject(Path folder) {
 
     private static String report(CommandLineRun run) {
         // only a cache can keep the result for its details
-        return run.out().replaceAll("For details, .*", "").replaceAll("\\s+", " ").replaceAll("\\S+\\.log", "LOG");
+        return run.out()
+                .replaceAll("For details, .*", "")
+                .replaceAll("\\s+", " ")
+                .replaceAll("\\S+\\.log", "LOG");
     }
 
     /** Compares once, with this value of {@code POSTAGE_CACHE}. */

@@ -58,28 +58,31 @@ final class BenchmarkBudget implements Rounds {
         if (spent >= allowance) {
             return 0;
         }
-        long fitting = cases == 0 ? 1 : Math.round((double) (allowance - spent) * cases / spent);
+        long fitting = cases == 0 ? 1 : (allowance - spent) * cases / spent;
         return Math.min(fitting, Math.min(Math.max(1, cases), LARGEST_ROUND));
     }
 
     @Override
     public void counted(List<ScenarioResult> before, List<ScenarioResult> after) {
-        // each side also makes a short run, which chooses the number of operations
-        Stream.concat(before.stream(), after.stream()).forEach(result -> spent += RunBudget.JVM_START + effort(result));
+        Stream.concat(before.stream(), after.stream()).forEach(result -> spent += effort(result));
         cases += after.size();
         verdicts.accept(Rounds.judged(after));
     }
 
-    /** A run that was ended at its time limit has left no counts, but has cost more than any that finished. */
+    /**
+     * One side's effort, including the short run that chooses the number of operations. A run that was ended at its time
+     * limit has left no counts, but has cost more than any that finished.
+     */
     private long effort(ScenarioResult result) {
         if (result instanceof Judged judged) {
             RunSet runs = judged.cost().runs();
-            return runs.oneJvm()
+            long counting = runs.oneJvm()
                     ? RunBudget.effort(runs.upper())
                     : runs.made().stream().mapToLong(RunBudget::effort).sum();
+            return RunBudget.effortToStart(runs.upper()) + counting;
         }
         boolean timedOut = result instanceof Failed failed && failed.reason().contains(TimeLimit.EXCEEDED);
-        return timedOut ? Math.max(allowance, RunBudget.JVM_START) : RunBudget.JVM_START;
+        return 2 * RunBudget.JVM_START + (timedOut ? allowance : 0);
     }
 
     long spent() {

@@ -47,11 +47,11 @@ public record ProjectBenchmarks(
         Findings findings) {
 
     /** Pays for four small cases, which cost about as much as starting a build does. */
-    private static final long SMALLEST_BUDGET = 16 * RunBudget.JVM_START;
+    private static final long SMALLEST_BUDGET = 19 * RunBudget.JVM_START;
 
     /**
      * Tests share a warm JVM, but each run of a benchmark loads its classes and interprets most of its code. Observed in
-     * json-schema-validator: the same effort takes four to five times as long.
+     * json-schema-validator: the same effort takes about five times as long.
      */
     private static final long SLOWER_THAN_TESTS = 5;
 

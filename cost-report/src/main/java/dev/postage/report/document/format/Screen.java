@@ -142,7 +142,9 @@ record Screen(int rows, int parts, Detail detail) {
                 .flatMap(block -> block instanceof Table table && table.noun().equals(Content.CHANGED_METHOD)
                         ? Stream.of(table.firstRows(Math.min(table.rows().size(), FEWEST_METHODS)))
                         : Stream.empty())
-                .map(table -> new Content().add(table).toUntitledSection(section.title().plain(), Prominence.LEAD));
+                .map(table -> new Content()
+                        .add(table)
+                        .toUntitledSection(section.title().plain(), Prominence.LEAD));
     }
 
     /** The blocks to show. */

@@ -9,10 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -25,8 +25,9 @@ import java.util.zip.CheckedOutputStream;
 public final class ClassPathDigest {
     /**
      * Digests by the checksums of their content, which take a tenth of the time. Timestamps would miss a quick change.
+     * A comparison has many engines, so all instances share them.
      */
-    private final Map<List<Long>, String> known = new HashMap<>();
+    private static final Map<List<Long>, String> KNOWN = new ConcurrentHashMap<>();
 
     /**
      * The digest in hexadecimal. Entries that do not exist count as empty, as they do for a JVM.
@@ -39,16 +40,16 @@ public final class ClassPathDigest {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** Like {@link #of}, but faster for content that this instance has seen before. */
+    /** Like {@link #of}, but faster for content that has been seen before. */
     public synchronized String remembered(ClassPath classPath) throws IOException {
         CRC32 crc = new CRC32();
         CRC32C other = new CRC32C();
         write(classPath, new CheckedOutputStream(new CheckedOutputStream(OutputStream.nullOutputStream(), crc), other));
         List<Long> sums = List.of(crc.getValue(), other.getValue());
-        if (!known.containsKey(sums)) {
-            known.put(sums, of(classPath));
+        if (!KNOWN.containsKey(sums)) {
+            KNOWN.put(sums, of(classPath));
         }
-        return known.get(sums);
+        return KNOWN.get(sums);
     }
 
     private static void write(ClassPath classPath, OutputStream content) throws IOException {

@@ -1,7 +1,5 @@
 package dev.postage.report.document.section.suite;
 
-import dev.postage.report.verdict.accept.AcceptLine;
-import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.Account;
@@ -26,6 +24,8 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Severity;
+import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
