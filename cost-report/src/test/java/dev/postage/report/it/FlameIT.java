@@ -216,8 +216,9 @@ final class FlameIT {
     @Test
     void failsWhereRunsAtOnceAreInEachOthersWay() throws Exception {
         String classes = Path.of("target", "test-classes").toAbsolutePath().toString();
+        // without a number of messages, a short run would come first and wait for its rival for ever
         CommandLineRun run =
-                flame("--side-by-side", "--clock", "real", "--", "-cp", classes, Jealous.class.getName(), "{n}");
+                flame("10", "--side-by-side", "--clock", "real", "--", "-cp", classes, Jealous.class.getName(), "{n}");
         assertThat(run.ends(1).err()).contains("the file is taken");
         assertThat(folder.resolve("flame.html")).doesNotExist();
     }
