@@ -92,9 +92,15 @@ public final class Spinning {
 
     /** If both threads share a processor, a loop that yields runs once for each answer, and looks steady until they don't. */
     private static Optional<MethodKey> yielding(Run run) {
-        Map<MethodKey, Long> yields = new TreeMap<>();
-        afterFirst(run).methods().forEach((method, counts) -> yields.put(method, nativeCalls(counts, YIELDING)));
-        return largestOutsideJdk(yields, calls -> calls * OPERATIONS_PER_YIELD >= run.n());
+        Predicate<Long> often = calls -> calls * OPERATIONS_PER_YIELD >= run.n();
+        // only the total says which native methods were called
+        Map<MethodKey, Long> callers = new TreeMap<>();
+        afterFirst(run)
+                .methods()
+                .forEach((method, counts) -> callers.put(method, counts.extra(MetricType.NATIVE_CALLS.key())));
+        return often.test(nativeCalls(afterFirst(run).total(), YIELDING))
+                ? largestOutsideJdk(callers, often)
+                : Optional.empty();
     }
 
     /** Compares two JVMs between each two operations after which both read their counters. */
