@@ -66,7 +66,7 @@ public final class RunBudget {
         return length(effort, most, BUDGET);
     }
 
-    /** A benchmark is one of many, so it takes no longer than its JVM's start, unless that leaves fewer than {@link #FEW} operations. */
+    /** Projects have many benchmarks, so each gets a budget of {@link #JVM_START}, or more to reach {@link #FEW} operations. */
     static long lengthOfBenchmark(long effort, long most) {
         return length(effort, most, JVM_START);
     }

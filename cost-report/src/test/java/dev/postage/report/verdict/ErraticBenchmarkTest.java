@@ -39,7 +39,7 @@ final class ErraticBenchmarkTest {
     }
 
     @Test
-    void aNewerBaselineHasNoSuchAllowance() throws Exception {
+    void failsErraticGrowthIfTheBaselineWasCheckedForSpinning() throws Exception {
         Cost saved = cost(
                 Scenario.of("spins", Expectation.OPEN),
                 LongStream.of(80_000, 150_000, 370_000)
