@@ -75,7 +75,7 @@ public final class PostageHandlers {
      * @param self null in a static method
      */
     public static void dispatched(Object self, String method, String descriptor, int classNumber, int number) {
-        PostageThread state = PostageRequests.serving && !starting ? PostageRequests.counting() : null;
+        PostageThread state = PostageRequests.serving ? PostageRequests.counting() : null;
         PostageRequest request = state == null ? null : state.request();
         if (request == null || state.currentInvocation.oneTimeDepth > 0) {
             return;

@@ -94,10 +94,7 @@ public final class RequestCosts {
         if (suspends || (state.request() != null && !state.request().guessed)) {
             endStartup();
             // under load, a row needs counters of its own, which a nested point lacks
-            if (rowsAsThreads
-                    && PostageRequests.splitsRows
-                    && !PostageHandlers.starting
-                    && state.request() instanceof TrackedRequest request) {
+            if (rowsAsThreads && PostageRequests.splitsRows && state.request() instanceof TrackedRequest request) {
                 request.enters(state.requestSlice, point.name(), true);
             }
             return false;

@@ -2,6 +2,7 @@ package dev.postage.agent.collect;
 
 import static dev.postage.agent.collect.totals.InvocationCost.sum;
 
+import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageRequest;
 import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageSlice;
@@ -50,6 +51,9 @@ final class TrackedRequest extends PostageRequest implements Request {
     private List<PostageSlice> waitingCounters;
 
     private final HandlerShares handlers = new HandlerShares();
+
+    /** A readiness probe gives its handlers no rows. It still enters them, so that their callbacks are known as such. */
+    private final boolean beforeLoad = PostageHandlers.starting;
 
     /** The method of the last handler that it has entered; empty before the first. */
     volatile String handlerMethod = "";
@@ -164,7 +168,7 @@ final class TrackedRequest extends PostageRequest implements Request {
             waitingHandedOver = sum(waitingHandedOver, handedOver);
         }
         // a request on a test's thread is judged with that test
-        if (run != null && !failed && !nested && kind != ServiceCounts.Kind.JOB) {
+        if (run != null && !failed && !nested && !beforeLoad && kind != ServiceCounts.Kind.JOB) {
             handlers.addTo(row, messages);
         }
         if (over && waitingCounters != null) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.SnapshotRequest;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.agent.it.ShopRun.Row;
 import java.io.IOException;
@@ -82,11 +84,26 @@ class RequestsIT {
         RawCounts counts = ShopRun.counts(folder, "-Xmx1g", option, LOAD);
 
         assertRows(counts);
-        Map<String, Long> threads =
-                threads(counts).collect(Collectors.toMap(ThreadCounts::name, ThreadCounts::instructions, Long::sum));
+        // once a snapshot has ended the startup, the name of a thread also has the request's handlers
+        Map<String, Long> threads = threads(counts)
+                .collect(Collectors.toMap(
+                        thread -> thread.name().replaceFirst(HandlerRow.SEPARATOR + ".*", ""),
+                        ThreadCounts::instructions,
+                        Long::sum));
         assertThat(counts.points())
                 .allSatisfy(point -> assertThat(threads)
                         .containsEntry(ServiceCounts.THREAD_PREFIX + point.sourceName(), instructions(point)));
+    }
+
+    @Tag("ci")
+    @Test
+    void givesNoRowToTheCallbackOfARequestFromBeforeTheLoad() throws IOException {
+        String request = "-Dsnapshot.request=" + SnapshotRequest.ROWS.file(folder.resolve("shop.counts"));
+        String options = ",requests=threads,snapshots=1000";
+
+        RawCounts counts = ShopRun.counts(folder, request, options, "1", "1", "/defers", "/snapshot", "/defers");
+
+        assertThat(ShopRun.rows(counts)).containsOnlyKeys("GET /defers", "GET /snapshot");
     }
 
     @Tag("ci")

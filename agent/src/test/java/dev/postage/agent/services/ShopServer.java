@@ -10,6 +10,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -35,6 +37,7 @@ public final class ShopServer {
     private final ExecutorService pool = Executors.newFixedThreadPool(3);
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
     private final BlockingQueue<CompletableFuture<String>> questions = new LinkedBlockingQueue<>();
+    private final CompletableFuture<String> snapshotTaken = new CompletableFuture<>();
     private final AtomicBoolean looping = new AtomicBoolean();
     private final HttpServer server =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
@@ -94,6 +97,10 @@ public final class ShopServer {
         route("/thread", () -> background("helper", ShopServer::work).join());
         route("/loop", this::startEventLoop);
         route("/listener", ShopServer::listen);
+        route("/defers", () -> {
+            var unused = snapshotTaken.thenRunAsync(() -> work(), pool);
+        });
+        route("/snapshot", this::takeSnapshot);
         server.createContext("/callback", this::answerLater);
         for (int i = 0; i < Integer.getInteger("routes", 0); i++) {
             route("/many/" + i + "/", ShopServer::work);
@@ -117,6 +124,15 @@ public final class ShopServer {
     private static void answer(HttpExchange exchange) throws IOException {
         exchange.sendResponseHeaders("bad".equals(exchange.getRequestURI().getQuery()) ? 500 : 204, -1);
         exchange.close();
+    }
+
+    /** Asks the agent for a snapshot, as Postage does when a service is ready for its load. */
+    private void takeSnapshot() throws IOException, InterruptedException {
+        Path request = Files.createFile(Path.of(System.getProperty("snapshot.request")));
+        while (Files.exists(request)) {
+            Thread.sleep(10);
+        }
+        snapshotTaken.complete("taken");
     }
 
     private void answerLater(HttpExchange exchange) {
