@@ -29,7 +29,6 @@ import dev.postage.agent.collect.classes.ClassOrigins;
 import dev.postage.agent.collect.classes.CoverageLog;
 import dev.postage.agent.collect.process.AllocatedBytes;
 import dev.postage.agent.collect.process.Fingerprint;
-import dev.postage.agent.collect.process.OtherAgents;
 import dev.postage.agent.collect.process.VmLayout;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
 import dev.postage.agent.determinism.ConstantPatcher;
@@ -68,10 +67,8 @@ import dev.postage.agent.startup.FixedDateGuard;
 import dev.postage.agent.startup.FreshSeeds;
 import dev.postage.agent.startup.IdentityHashCodes;
 import dev.postage.agent.startup.LambdaForms;
-import dev.postage.agent.startup.OtherAgentLoaders;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
-import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,7 +224,7 @@ final class AgentInstaller {
             ContentionClasses.initialise();
             InstrumentedClassCache.warmUp(AgentClassGuard.file());
         }
-        instrumentLoadedClasses(instrumentation, transformer, coverage, startup);
+        LoadedClasses.instrument(instrumentation, transformer, coverage, startup);
         LambdaForms.regenerate(instrumentation);
         FindOpsLambdas.recreate();
         if (options.longTimeouts()) {
@@ -273,55 +270,6 @@ final class AgentInstaller {
     /** Lists the fixed sources of nondeterminism, separated by commas. */
     private static String pinned(ConstantPatcher patcher, AgentOptions options) {
         return options.timed() ? patcher.names().concat(",").concat(TIMED) : patcher.names();
-    }
-
-    /**
-     * Instruments the classes that are already loaded. The JVM does not call a transformer for classes that it loads
-     * while transforming. So a warm-up loads most of what the instrumenter needs, and a second round catches the rest.
-     */
-    private static void instrumentLoadedClasses(
-            Instrumentation instrumentation,
-            CountingTransformer transformer,
-            CoverageLog coverage,
-            StartupClasses startup)
-            throws ReflectiveOperationException, IOException {
-        if (OtherAgents.javaAgentIn(VM.getRuntimeArguments())) {
-            if (!startup.all().isEmpty()) {
-                throw new IOException(
-                        "other agents need the JDK's original classes. Remove the jar of startup classes from --patch-module");
-            }
-            AgentClassGuard.loadAll();
-        }
-        transformer.warmUp();
-        for (Class<?> type : instrumentation.getAllLoadedClasses()) {
-            if (type.isHidden()) {
-                coverage.hiddenBefore();
-            } else if (type.getClassLoader() == null) {
-                transformer.adopt(type);
-            }
-        }
-        OtherAgentLoaders.resolveCounters(instrumentation.getAllLoadedClasses());
-        instrumentation.addTransformer(transformer, true);
-        for (int round = 0; round < 2; round++) {
-            List<Class<?>> loaded = new ArrayList<>();
-            for (Class<?> type : instrumentation.getAllLoadedClasses()) {
-                if (!type.isHidden() && instrumentation.isModifiableClass(type) && !transformer.accountsFor(type)) {
-                    loaded.add(type);
-                }
-            }
-            // the first round always includes Object, and so also drops what reflection has cached for any class
-            retransform(instrumentation, loaded);
-            startup.switchOn();
-        }
-    }
-
-    private static void retransform(Instrumentation instrumentation, List<Class<?>> loaded)
-            throws ReflectiveOperationException {
-        try {
-            instrumentation.retransformClasses(loaded.toArray(new Class<?>[0]));
-        } catch (UnmodifiableClassException e) {
-            throw new ReflectiveOperationException("a JDK class could not be retransformed", e);
-        }
     }
 
     private static void atExit(Runnable exit) throws ReflectiveOperationException {

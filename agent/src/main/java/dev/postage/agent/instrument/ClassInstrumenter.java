@@ -9,9 +9,7 @@ import dev.postage.agent.instrument.clock.ClockMethodVisitor;
 import dev.postage.agent.instrument.clock.ContactCalls;
 import dev.postage.agent.instrument.clock.StartupRaceCalls;
 import dev.postage.agent.instrument.lines.Detail;
-import dev.postage.agent.instrument.lines.LineDigests;
 import dev.postage.agent.instrument.lines.LineScanner;
-import dev.postage.agent.instrument.lines.LineSplitter;
 import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.instrument.metric.Probe;
@@ -21,16 +19,9 @@ import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
-import dev.postage.agent.instrument.plan.JdkHooks;
 import dev.postage.agent.instrument.plan.MeteredClass;
-import dev.postage.agent.instrument.plan.MethodPlan;
 import dev.postage.agent.instrument.rewrite.BenchmarkStubVisitor;
-import dev.postage.agent.instrument.rewrite.CountingMethodVisitor;
-import dev.postage.agent.instrument.rewrite.MainLocalsVisitor;
 import dev.postage.agent.instrument.rewrite.MutingMethodVisitor;
-import dev.postage.agent.instrument.scan.Intrinsics;
-import dev.postage.agent.instrument.scan.MethodFacts;
-import dev.postage.agent.library.Jmh;
 import dev.postage.agent.sites.ClassSites;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,7 +159,7 @@ public final class ClassInstrumenter {
         ClassWriter writer = new ClassWriter(reader, 0);
         int numberOffset = scan.facts().isEmpty() ? -1 : numberOffset(reader, writer);
         reader.accept(
-                new Rewriting(tracked(writer), scan, metrics, lines, meters, fallback, timed),
+                new ClassRewriter(tracked(writer), scan, metrics, lines, meters, fallback, timed),
                 ClassReader.EXPAND_FRAMES);
         ClassSites sites =
                 scan.context().sites().build(scan.context().className().replace('/', '.'));
@@ -265,92 +256,5 @@ public final class ClassInstrumenter {
                     + ", which the agent reserves as a placeholder");
         }
         return reader.header + 1;
-    }
-
-    /** The second pass. */
-    private static final class Rewriting extends ClassVisitor {
-        private final ClassScanner scan;
-        private final ClassMetrics metrics;
-        private final Optional<LineScanner> lines;
-        private final Optional<MeteredClass> meters;
-        private final SizeFallback fallback;
-        private final boolean timed;
-        private int bodies;
-
-        private Rewriting(
-                ClassVisitor next,
-                ClassScanner scan,
-                ClassMetrics metrics,
-                Optional<LineScanner> lines,
-                Optional<MeteredClass> meters,
-                SizeFallback fallback,
-                boolean timed) {
-            super(Opcodes.ASM9, next);
-            this.scan = scan;
-            this.metrics = metrics;
-            this.lines = lines;
-            this.meters = meters;
-            this.fallback = fallback;
-            this.timed = timed;
-        }
-
-        @Override
-        public MethodVisitor visitMethod(
-                int access, String name, String descriptor, String signature, String[] exceptions) {
-            MethodVisitor written = cv.visitMethod(access, name, descriptor, signature, exceptions);
-            if (!ClassScanner.hasCode(access)) {
-                return written;
-            }
-            MethodVisitor next =
-                    timed ? new ClockMethodVisitor(written, scan.context().clock()) : written;
-            MethodFacts facts = scan.facts().get(bodies++);
-            if (!fallback.counts(name, descriptor)
-                    || ClassFilter.skipsBody(scan.context().className(), name, descriptor, facts)) {
-                return next;
-            }
-            if (SizeFallback.hasNoRoom(facts)) {
-                fallback.giveUp(name + descriptor);
-                return next;
-            }
-            if (JdkHooks.followsAgent(scan.context().className(), name, descriptor)) {
-                return new MutingMethodVisitor(next, CounterCalls.FOR_AGENT);
-            }
-            if (scan.deliveries().countsBenchmark()) {
-                if (Jmh.isStub(scan.context().className(), name)) {
-                    return new BenchmarkStubVisitor(
-                            next, name, scan.deliveries().deliversBatches(), facts.nanoTimeCalls);
-                }
-                if (Jmh.isBlackhole(scan.context().className(), name)) {
-                    return new MutingMethodVisitor(next, CounterCalls.COUNTERS);
-                }
-            }
-            Intrinsics.Body body = scan.context().body(name, facts);
-            if (body == Intrinsics.Body.COUNTED) {
-                MethodPlan plan = new MethodPlan(scan.context(), facts, access, name, descriptor, false);
-                if (meters.isPresent() && fallback.splits(name, descriptor)) {
-                    plan.callbacks().meterIn(meters.get());
-                }
-                MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
-                return MainLocalsVisitor.around(
-                        byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan), written, plan);
-            }
-            if (body == Intrinsics.Body.MUTED) {
-                return new MutingMethodVisitor(next, CounterCalls.COUNTERS);
-            }
-            return facts.creating
-                    ? new CountingMethodVisitor(
-                            written,
-                            new MethodPlan(scan.context(), facts, access, name, descriptor, true),
-                            ClassMetrics.NONE,
-                            new MetricEmitter[0])
-                    : next;
-        }
-
-        private MethodVisitor byLine(CountingMethodVisitor counting, MethodPlan plan) {
-            Optional<LineDigests> found = lines.isPresent() && fallback.splits(plan.name(), plan.descriptor())
-                    ? lines.orElseThrow().linesOf(plan.name(), plan.descriptor())
-                    : Optional.empty();
-            return found.isPresent() ? new LineSplitter(counting, found.get(), plan.facts()) : counting;
-        }
     }
 }
