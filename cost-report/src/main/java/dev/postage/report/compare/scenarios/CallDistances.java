@@ -1,5 +1,6 @@
 package dev.postage.report.compare.scenarios;
 
+import dev.postage.report.launch.classpath.MethodCalls;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,10 +13,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /**
  * Estimates from class files how many calls lie between a method and the nearest changed one. Reflection and callbacks
@@ -91,53 +88,18 @@ final class CallDistances {
             parents.put(type, supertypes);
             supertypes.forEach(parent ->
                     children.computeIfAbsent(parent, any -> new ArrayList<>()).add(type));
-            reader.accept(callsIn(type), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+            MethodCalls.forEach(reader, any -> true, this::addCall);
         } catch (RuntimeException unreadable) {
             // ASM does not validate its input, so damage may cause any exception
             return;
         }
     }
 
-    private ClassVisitor callsIn(String type) {
-        return new ClassVisitor(Opcodes.ASM9) {
-            @Override
-            public MethodVisitor visitMethod(
-                    int access, String name, String descriptor, String signature, String[] exceptions) {
-                return new Calls(new MethodKey(type, name, descriptor));
-            }
-        };
+    private void addCall(MethodKey caller, MethodKey callee) {
+        callers.computeIfAbsent(callee, any -> new HashSet<>()).add(caller);
     }
 
     private static String binary(String internalName) {
         return internalName.replace('/', '.');
-    }
-
-    /** Creating a lambda or a method reference counts as calling it. */
-    private final class Calls extends MethodVisitor {
-        private final MethodKey caller;
-
-        Calls(MethodKey caller) {
-            super(Opcodes.ASM9);
-            this.caller = caller;
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            add(owner, name, descriptor);
-        }
-
-        @Override
-        public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-            for (Object argument : arguments) {
-                if (argument instanceof Handle target) {
-                    add(target.getOwner(), target.getName(), target.getDesc());
-                }
-            }
-        }
-
-        private void add(String owner, String name, String descriptor) {
-            callers.computeIfAbsent(new MethodKey(binary(owner), name, descriptor), any -> new HashSet<>())
-                    .add(caller);
-        }
     }
 }

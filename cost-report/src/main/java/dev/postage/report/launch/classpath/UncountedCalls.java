@@ -11,10 +11,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /**
  * Finds calls of the JDK methods whose bytecode never runs, because even HotSpot's interpreter replaces them with machine code.
@@ -24,22 +20,22 @@ import org.objectweb.asm.Opcodes;
 public final class UncountedCalls {
     /** The first release of Java whose interpreter replaces each method. */
     private static final Map<String, Integer> REPLACED_SINCE = Map.ofEntries(
-            entry("java/lang/Math.abs(D)D", 17),
-            entry("java/lang/Math.cbrt(D)D", 25),
-            entry("java/lang/Math.cos(D)D", 17),
-            entry("java/lang/Math.exp(D)D", 17),
-            entry("java/lang/Math.fma(DDD)D", 17),
-            entry("java/lang/Math.fma(FFF)F", 17),
-            entry("java/lang/Math.log(D)D", 17),
-            entry("java/lang/Math.log10(D)D", 17),
-            entry("java/lang/Math.pow(DD)D", 17),
-            entry("java/lang/Math.sin(D)D", 17),
-            entry("java/lang/Math.sqrt(D)D", 17),
-            entry("java/lang/Math.tan(D)D", 17),
-            entry("java/lang/Math.tanh(D)D", 25),
-            entry("java/lang/StrictMath.sqrt(D)D", 17),
-            entry("java/lang/Float.float16ToFloat(S)F", 21),
-            entry("java/lang/Float.floatToFloat16(F)S", 21));
+            entry("java.lang.Math.abs(D)D", 17),
+            entry("java.lang.Math.cbrt(D)D", 25),
+            entry("java.lang.Math.cos(D)D", 17),
+            entry("java.lang.Math.exp(D)D", 17),
+            entry("java.lang.Math.fma(DDD)D", 17),
+            entry("java.lang.Math.fma(FFF)F", 17),
+            entry("java.lang.Math.log(D)D", 17),
+            entry("java.lang.Math.log10(D)D", 17),
+            entry("java.lang.Math.pow(DD)D", 17),
+            entry("java.lang.Math.sin(D)D", 17),
+            entry("java.lang.Math.sqrt(D)D", 17),
+            entry("java.lang.Math.tan(D)D", 17),
+            entry("java.lang.Math.tanh(D)D", 25),
+            entry("java.lang.StrictMath.sqrt(D)D", 17),
+            entry("java.lang.Float.float16ToFloat(S)F", 21),
+            entry("java.lang.Float.floatToFloat16(F)S", 21));
 
     private static final String CRC32C = "java.util.zip.CRC32C";
 
@@ -64,12 +60,8 @@ public final class UncountedCalls {
         if (executed.stream().anyMatch(UncountedCalls::isBulkChecksum)) {
             calls.found.add(CRC32C + ".update");
         }
-        Map<String, Set<String>> byClass = executed.stream()
-                .collect(Collectors.groupingBy(
-                        MethodKey::className,
-                        Collectors.mapping(method -> method.name() + method.descriptor(), Collectors.toSet())));
-        classes.findAll(byClass.keySet(), calls.javaRelease)
-                .forEach((className, file) -> calls.scan(file, byClass.get(className)));
+        Set<String> names = executed.stream().map(MethodKey::className).collect(Collectors.toSet());
+        classes.findAll(names, calls.javaRelease).values().forEach(file -> calls.scan(file, executed));
         return List.copyOf(calls.found);
     }
 
@@ -79,45 +71,19 @@ public final class UncountedCalls {
                 && !method.descriptor().equals("(I)V");
     }
 
-    private void scan(byte[] classFile, Set<String> methods) {
-        ClassVisitor visitor = new ClassVisitor(Opcodes.ASM9) {
-            @Override
-            public MethodVisitor visitMethod(
-                    int access, String name, String descriptor, String signature, String[] exceptions) {
-                return methods.contains(name + descriptor) ? new Calls() : null;
-            }
-        };
+    private void scan(byte[] classFile, Set<MethodKey> executed) {
         try {
-            new ClassReader(classFile).accept(visitor, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+            MethodCalls.forEach(new ClassReader(classFile), executed::contains, (caller, callee) -> add(callee));
         } catch (RuntimeException unreadable) {
             // the class file is newer than ASM, or damaged; this note is no reason to lose the measurement
             return;
         }
     }
 
-    private final class Calls extends MethodVisitor {
-        Calls() {
-            super(Opcodes.ASM9);
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            add(owner, name, descriptor);
-        }
-
-        @Override
-        public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-            for (Object argument : arguments) {
-                if (argument instanceof Handle target) {
-                    add(target.getOwner(), target.getName(), target.getDesc());
-                }
-            }
-        }
-
-        private void add(String owner, String name, String descriptor) {
-            if (javaRelease >= REPLACED_SINCE.getOrDefault(owner + "." + name + descriptor, Integer.MAX_VALUE)) {
-                found.add(owner.replace('/', '.') + "." + name);
-            }
+    private void add(MethodKey callee) {
+        String name = callee.className() + "." + callee.name();
+        if (javaRelease >= REPLACED_SINCE.getOrDefault(name + callee.descriptor(), Integer.MAX_VALUE)) {
+            found.add(name);
         }
     }
 }
