@@ -12,7 +12,10 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Finds dates in a program's input that the fixed date would misjudge: those between the fixed date and the near future. Older
@@ -43,7 +46,9 @@ record RecentDates(Instant now) {
 
     /** Whether the text holds such a date, in plain or in a token. */
     boolean in(String text) {
-        return inPlain(text) || ENCODED_JSON.matcher(text).results().anyMatch(json -> inPlain(decoded(json.group())));
+        return inPlain(text)
+                || (text.contains("eyJ")
+                        && ENCODED_JSON.matcher(text).results().anyMatch(json -> inPlain(decoded(json.group()))));
     }
 
     /**
@@ -72,6 +77,19 @@ record RecentDates(Instant now) {
     }
 
     private boolean inPlain(String text) {
+        return mayBeIn(text) && matchesIn(text);
+    }
+
+    /** Looks for the year, or the first digits of a timestamp. A benchmark may read thousands of files, for which the patterns are too slow. */
+    private boolean mayBeIn(String text) {
+        return Stream.<ToLongFunction<Instant>>of(
+                        date -> date.atOffset(ZoneOffset.UTC).getYear(), date -> date.getEpochSecond() / 10_000_000)
+                .flatMapToLong(digits -> LongStream.rangeClosed(
+                        digits.applyAsLong(AFTER_FIXED), digits.applyAsLong(now.plus(NEAR_FUTURE))))
+                .anyMatch(digits -> text.contains(Long.toString(digits)));
+    }
+
+    private boolean matchesIn(String text) {
         return EPOCH.matcher(text)
                         .results()
                         .anyMatch(found -> isRecent(Instant.ofEpochSecond(Long.parseLong(found.group(1)))))
