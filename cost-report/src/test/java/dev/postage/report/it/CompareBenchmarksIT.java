@@ -96,7 +96,10 @@ final class CompareBenchmarksIT {
         shop.till("core", 11);
         shop.write("core/src/main/java/core/Drawer.java", drawer.formatted(10));
 
-        assertThat(shop.compareIn(".", "--verbose").ends(3).out())
+        CommandLineRun run = shop.compareIn(".", "--verbose").ends(3);
+
+        assertThat(run.err()).doesNotContain("  | ");
+        assertThat(run.out())
                 .contains(
                         "bench.TillBench#adds",
                         "11 objects instead of 10",

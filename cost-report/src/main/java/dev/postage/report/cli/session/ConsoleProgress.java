@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Shows on {@code err} how a measurement proceeds, and the last lines of a program that failed. */
 public final class ConsoleProgress implements Engines.Display, PreviewListener {
@@ -20,6 +21,7 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
     private volatile Optional<Consumer<Report>> preview = Optional.empty();
     private volatile String purpose = "";
     private volatile boolean severalScenarios;
+    private volatile Predicate<String> quoted = scenario -> true;
 
     ConsoleProgress(Console console) {
         this.console = console;
@@ -38,6 +40,11 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
             preview.get().accept(new Report(results, false));
             purpose = "finding the expensive lines, ";
         }
+    }
+
+    @Override
+    public void quoteOnly(Predicate<String> scenarios) {
+        quoted = scenarios;
     }
 
     @Override
@@ -71,6 +78,10 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
 
     @Override
     public synchronized void failed(String scenario, List<String> lastLines) {
+        if (!quoted.test(scenario)
+                || !(console.isVerbose() || console.progress().hasRoomFor(lastLines.size()))) {
+            return;
+        }
         if (severalScenarios && !lastLines.isEmpty()) {
             console.err().println("Last output of " + PlainText.printable(scenario) + ":");
         }

@@ -38,6 +38,9 @@ public final class Progress implements Steps {
 
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
+    /** One long stack trace uses this up. */
+    private static final int QUOTED_LINES = 20;
+
     private final List<Activity> open = new ArrayList<>();
     private final Set<String> loggedSteps = new HashSet<>();
     private final RunCounter runs = new RunCounter();
@@ -45,6 +48,7 @@ public final class Progress implements Steps {
     private String step = "";
     private String detail = "";
     private Duration due = FIRST_INTERVAL;
+    private int quoted;
 
     /** The width of the updating line that is on the terminal, or 0. */
     private int drawn;
@@ -80,6 +84,13 @@ public final class Progress implements Steps {
                 erase();
             }
         }
+    }
+
+    /** Whether to quote so many lines of a failed program. Many failures must not bury the report, which has their reasons. */
+    synchronized boolean hasRoomFor(int lines) {
+        boolean room = quoted < QUOTED_LINES;
+        quoted += lines;
+        return room;
     }
 
     /** A log only gets a line the first time, because a comparison may go back and forth between its sides. */

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Creates engines with the user's settings and shows their progress. The command line implements it. */
 public interface Engines {
@@ -21,6 +22,9 @@ public interface Engines {
 
     /** Shows the progress of runs until it is closed. */
     interface Display extends Listener, AutoCloseable {
+        /** Shows the output of a failed program only for the scenarios with these names. */
+        void quoteOnly(Predicate<String> scenarios);
+
         @Override
         void close();
     }

@@ -7,7 +7,6 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.Engine;
-import dev.postage.report.measure.Listener;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
@@ -54,7 +53,7 @@ public record SideMeter(Engines engines, RunSeries series, MessageCount messages
 
     /** Work that needs an engine. */
     interface Task<T> {
-        T run(Engine engine, Listener progress) throws LaunchException, InterruptedException;
+        T run(Engine engine, Engines.Display progress) throws LaunchException, InterruptedException;
     }
 
     /** Activates a side, and runs a task with its broker and this time limit for each run. */

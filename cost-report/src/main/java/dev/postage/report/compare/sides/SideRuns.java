@@ -52,9 +52,14 @@ final class SideRuns {
         this.judge = judge;
     }
 
-    /** Counts the cases with these names. */
-    Report count(Side side, Predicate<String> names) throws LaunchException, IOException, InterruptedException {
-        return measure(side.where(each -> names.test(each.name())), series.apply(side), plan -> plan);
+    /**
+     * Counts the cases with these names.
+     *
+     * @param excused the benchmarks whose failure would only be a note, so that their output is of no interest
+     */
+    Report count(Side side, Predicate<String> names, Predicate<String> excused)
+            throws LaunchException, IOException, InterruptedException {
+        return measure(side.where(each -> names.test(each.name())), series.apply(side), plan -> plan, excused);
     }
 
     /** From now on, a benchmark runs no more operations than this cost has. */
@@ -78,7 +83,7 @@ final class SideRuns {
             return counted;
         }
         Map<String, ScenarioResult> results = new LinkedHashMap<>();
-        Stream.of(counted, count(side, tooLong::contains))
+        Stream.of(counted, count(side, tooLong::contains, name -> false))
                 .flatMap(report -> report.results().stream())
                 .forEach(result -> results.put(result.scenario(), result));
         return new Report(List.copyOf(results.values()), false);
@@ -98,6 +103,11 @@ final class SideRuns {
     /** Activates a side and measures all its cases, with these runs and a change to each plan. */
     Report measure(Side side, RunSeries runs, UnaryOperator<ScenarioPlan> change)
             throws LaunchException, IOException, InterruptedException {
+        return measure(side, runs, change, name -> false);
+    }
+
+    private Report measure(Side side, RunSeries runs, UnaryOperator<ScenarioPlan> change, Predicate<String> excused)
+            throws LaunchException, IOException, InterruptedException {
         if (side.cases().isEmpty()) {
             side.activation().run();
             return new Report(List.of(), false);
@@ -109,6 +119,7 @@ final class SideRuns {
         meter.engines().step("measuring " + (gated ? "the benchmarks of " : "") + side.name());
         Judge forMetrics = new Judge(Optional.empty(), limits);
         return meter.run(side, side.configuration().timeLimit(), (engine, progress) -> {
+            progress.quoteOnly(name -> !gated || !excused.test(name));
             Request request = side.selection().request(planner, runs, Optional.empty(), forMetrics, false);
             return engine.report(request, gated ? judge : Judge.withoutBaseline()::judge, progress);
         });

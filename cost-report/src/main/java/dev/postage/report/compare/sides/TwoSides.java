@@ -16,6 +16,7 @@ import dev.postage.report.measure.heap.LeakFinder;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.verdict.BlockedTimeCheck;
 import dev.postage.report.verdict.Culprits;
+import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Report;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -99,11 +101,11 @@ public final class TwoSides {
 
     private Reports count(Predicate<String> names, Rounds rounds)
             throws LaunchException, IOException, InterruptedException {
-        Report old = runs.count(before, names);
+        Report old = runs.count(before, names, name -> true);
         earlier.putAll(costs(old));
         Report now;
         try {
-            now = runs.count(after, names);
+            now = runs.count(after, names, failed(old)::contains);
         } catch (StoppedException e) {
             rounds.counted(old.results(), verdicts(e.report()));
             throw e;
@@ -117,6 +119,13 @@ public final class TwoSides {
         now = runs.shortened(after, now);
         rounds.counted(old.results(), verdicts(now));
         return new Reports(old, now);
+    }
+
+    private static Set<String> failed(Report report) {
+        return report.results().stream()
+                .filter(Failed.class::isInstance)
+                .map(ScenarioResult::scenario)
+                .collect(Collectors.toSet());
     }
 
     private List<ScenarioResult> verdicts(Report counted) {

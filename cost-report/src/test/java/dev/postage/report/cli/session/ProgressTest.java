@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
@@ -34,6 +35,12 @@ class ProgressTest {
                         "postage: [0:05] testing main",
                         "postage: [0:35] testing main, 3 tests done",
                         "postage: [1:05] building main, run 2 of 5");
+    }
+
+    @Test
+    void quotesSeveralShortFailuresButOnlyOneLongOne() {
+        assertThat(IntStream.of(1, 3, 30, 30, 1).mapToObj(progress::hasRoomFor))
+                .containsExactly(true, true, true, false, false);
     }
 
     @Test
