@@ -33,7 +33,8 @@ final class CallDistances {
         while (!pending.isEmpty()) {
             MethodKey method = pending.remove();
             distances.putIfAbsent(method.className() + "#" + method.name(), found.get(method));
-            for (MethodKey caller : callersOf(method)) {
+            for (MethodKey caller :
+                    method.name().equals("<clinit>") ? usersOf(method.className()) : callersOf(method)) {
                 if (found.putIfAbsent(caller, found.get(method) + 1) == null) {
                     pending.add(caller);
                 }
@@ -62,6 +63,14 @@ final class CallDistances {
                 .filter(parents::containsKey)
                 .map(owner -> new MethodKey(owner, method.name(), method.descriptor()))
                 .flatMap(callee -> callers.getOrDefault(callee, Set.of()).stream())
+                .toList();
+    }
+
+    /** Nothing calls a static initialiser, but it sets the constants and tables of all its class's methods. */
+    private List<MethodKey> usersOf(String type) {
+        return callers.entrySet().stream()
+                .filter(calls -> calls.getKey().className().equals(type))
+                .flatMap(calls -> calls.getValue().stream())
                 .toList();
     }
 

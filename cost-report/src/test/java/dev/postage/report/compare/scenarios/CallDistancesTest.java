@@ -45,15 +45,7 @@ class CallDistancesTest {
 
     @Test
     void followsInterfacesLambdasAndInheritance() throws IOException {
-        List<byte[]> classes = new ArrayList<>(List.of(new byte[] {1, 2, 3}));
-        for (Class<?> type : List.of(Price.class, Net.class, Gross.class, Bench.class, Heir.class)) {
-            try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-                classes.add(in.readAllBytes());
-            }
-        }
-
-        CallDistances distances =
-                new CallDistances(classes, List.of(new MethodKey(Net.class.getName(), "cents", "()I")));
+        CallDistances distances = distancesTo("cents", "()I");
 
         String bench = Bench.class.getName();
         assertThat(distances.from(bench + "#direct")).hasValue(1);
@@ -61,5 +53,23 @@ class CallDistancesTest {
         assertThat(distances.from(bench + "#throughLambda")).hasValue(3);
         assertThat(distances.from(Heir.class.getName() + "#direct")).hasValue(1);
         assertThat(distances.from(bench + "#elsewhere")).isEmpty();
+    }
+
+    @Test
+    void reachesAStaticInitialiserThroughAnyMethodOfItsClass() throws IOException {
+        CallDistances distances = distancesTo("<clinit>", "()V");
+
+        assertThat(distances.from(Bench.class.getName() + "#direct")).hasValue(1);
+        assertThat(distances.from(Bench.class.getName() + "#elsewhere")).isEmpty();
+    }
+
+    private static CallDistances distancesTo(String method, String descriptor) throws IOException {
+        List<byte[]> classes = new ArrayList<>(List.of(new byte[] {1, 2, 3}));
+        for (Class<?> type : List.of(Price.class, Net.class, Gross.class, Bench.class, Heir.class)) {
+            try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+                classes.add(in.readAllBytes());
+            }
+        }
+        return new CallDistances(classes, List.of(new MethodKey(Net.class.getName(), method, descriptor)));
     }
 }
