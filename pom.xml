@@ -316,6 +316,10 @@
           <version>2.46.1</version>
           <configuration>
             <java>
+              <!-- A module's source directory may be generated, and then exists from its second build on. -->
+              <excludes>
+                <exclude>target/**</exclude>
+              </excludes>
               <!-- It also removes unused imports. -->
               <palantirJavaFormat>
                 <version>${palantir.version}</version>
