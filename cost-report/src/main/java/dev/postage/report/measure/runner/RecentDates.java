@@ -12,10 +12,8 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.Locale;
-import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Finds dates in a program's input that the fixed date would misjudge: those between the fixed date and the near future. Older
@@ -80,13 +78,23 @@ record RecentDates(Instant now) {
         return mayBeIn(text) && matchesIn(text);
     }
 
-    /** Looks for the year, or the first digits of a timestamp. A benchmark may read thousands of files, for which the patterns are too slow. */
+    /** Looks for the year, or the first digits of a timestamp. The patterns are too slow for the many files of a benchmark. */
     private boolean mayBeIn(String text) {
-        return Stream.<ToLongFunction<Instant>>of(
-                        date -> date.atOffset(ZoneOffset.UTC).getYear(), date -> date.getEpochSecond() / 10_000_000)
-                .flatMapToLong(digits -> LongStream.rangeClosed(
-                        digits.applyAsLong(AFTER_FIXED), digits.applyAsLong(now.plus(NEAR_FUTURE))))
-                .anyMatch(digits -> text.contains(Long.toString(digits)));
+        Instant last = now.plus(NEAR_FUTURE);
+        return containsAny(text, year(AFTER_FIXED), year(last))
+                || containsAny(text, firstDigits(AFTER_FIXED), firstDigits(last));
+    }
+
+    private static boolean containsAny(String text, long lowest, long highest) {
+        return LongStream.rangeClosed(lowest, highest).anyMatch(number -> text.contains(Long.toString(number)));
+    }
+
+    private static long year(Instant date) {
+        return date.atOffset(ZoneOffset.UTC).getYear();
+    }
+
+    private static long firstDigits(Instant date) {
+        return date.getEpochSecond() / 10_000_000;
     }
 
     private boolean matchesIn(String text) {
