@@ -2,12 +2,14 @@ package dev.postage.report.verdict;
 
 import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.cost;
+import static dev.postage.report.sample.Samples.counts;
 import static dev.postage.report.verdict.Judging.judge;
 import static dev.postage.report.verdict.Judging.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.TerminalReport;
@@ -20,12 +22,53 @@ import org.junit.jupiter.api.Test;
 
 /** A benchmark that spins until another thread answers runs as many instructions as the machine's load decides. Older baselines allow for that. */
 final class ErraticBenchmarkTest {
+    private static final String PARK = "jdk.internal.misc.Unsafe#park";
+
     private static Cost benchmark(long objects, long... instructions) throws RunException {
         return cost(
                 Scenario.of("spins", Expectation.OPEN),
                 LongStream.of(instructions)
                         .mapToObj(each -> consumer(each, objects, 16).fingerprint(Operations.PER_DELIVERY, "1"))
                         .toArray(SampleProgram[]::new));
+    }
+
+    /** A benchmark that has been checked for spinning, and whose work in the JDK differs from one JVM to the next. */
+    private static Cost calling(String nativeCall, long own, long... inJdk) throws RunException {
+        return cost(
+                Scenario.of("blocks", Expectation.OPEN),
+                LongStream.of(inJdk)
+                        .mapToObj(each -> new SampleProgram()
+                                .method("shop.Bench", "asks", "()V", counts(0, 0, 0), counts(own, 0, 0))
+                                .method(
+                                        "java.util.concurrent.FutureTask",
+                                        "get",
+                                        "()V",
+                                        counts(0, 0, 0),
+                                        counts(each, 0, 0))
+                                .metric(MetricType.NATIVE_CALLS.key(), 1)
+                                .item(nativeCall, 1)
+                                .fingerprint(Operations.PER_DELIVERY, "1")
+                                .fingerprint(Operations.SPIN_CHECKED, "true"))
+                        .toArray(SampleProgram[]::new));
+    }
+
+    @Test
+    void waivesErraticGrowthInTheJdkIfTheBenchmarkBlocks() throws Exception {
+        Judge judge = judge(List.of(), calling(PARK, 100, 8_000, 12_000));
+
+        assertThat(judge.judge(calling(PARK, 100, 30_000, 31_000), List.of()).verdict())
+                .isInstanceOf(Verdict.Pass.class);
+        assertThat(judge.judge(calling(PARK, 101, 30_000, 31_000), List.of()).verdict())
+                .isInstanceOf(Verdict.Breach.class);
+    }
+
+    @Test
+    void failsErraticGrowthInTheJdkIfTheBenchmarkNeverBlocks() throws Exception {
+        String clock = "java.lang.System#nanoTime";
+        Judge judge = judge(List.of(), calling(clock, 100, 8_000, 12_000));
+
+        assertThat(judge.judge(calling(clock, 100, 30_000, 31_000), List.of()).verdict())
+                .isInstanceOf(Verdict.Breach.class);
     }
 
     @Test
