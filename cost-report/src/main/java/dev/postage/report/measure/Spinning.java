@@ -43,7 +43,9 @@ public final class Spinning {
     /** Code that yields less often only does so when it meets contention. */
     private static final int OPERATIONS_PER_YIELD = 2;
 
-    private static final Pattern BLOCKING = Pattern.compile(".*#(park|wait|sleep)\\w*|sun\\.nio\\.ch\\..*");
+    /** No answer ends a sleep, so a loop that sleeps a varying number of times is polling. */
+    private static final Pattern BLOCKING = Pattern.compile(".*#(park|wait)\\w*|sun\\.nio\\.ch\\..*");
+
     private static final Pattern YIELDING = Pattern.compile("java\\.lang\\.Thread#yield0?");
 
     private Spinning() {}

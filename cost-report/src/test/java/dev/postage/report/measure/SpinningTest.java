@@ -52,6 +52,11 @@ final class SpinningTest {
                 .isPresent();
     }
 
+    @Test
+    void takesALoopThatSleepsForPolling() throws RunException {
+        assertThat(spinning(OWN, 300, 400, calling("java.lang.Thread#sleep"))).isPresent();
+    }
+
     private static SampleProgram withThread(SampleProgram program) {
         return program.otherThread("helper", 0, 0);
     }
