@@ -1,9 +1,12 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Leaks;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Operations;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +26,12 @@ record Extrapolation(Counts steady, long deliveries) {
 
     /** Collections grow in steps, so the holders of a leak match less closely. */
     private static final int LEAK_TOLERANCE_DIVISOR = 5;
+
+    static Extrapolation of(Cost cost) {
+        return new Extrapolation(
+                cost.figures().steady(),
+                cost.figures().messages() / Operations.perDelivery(cost.runs().fingerprint()));
+    }
 
     /** The values of N to try first, shortest first. Unlike a cost, its lines can be read from a single message. */
     List<Long> shorterLengths() {
@@ -52,6 +61,13 @@ record Extrapolation(Counts steady, long deliveries) {
                 .allMatch(metric -> Math.abs(metric.of(scaled) - metric.of(steady)) <= tolerance(metric));
     }
 
+    /** Whether they match in what makes the messages expensive. A cheap metric may still differ, as it does when a list grows in steps. */
+    boolean isMatchedInEffortBy(Counts scaled) {
+        long allowed = RunBudget.effort(steady) / ROUGH_DIVISOR;
+        return isMatchedBy(scaled, List.of(Metric.INSTRUCTIONS))
+                && Math.abs(RunBudget.effort(scaled) - RunBudget.effort(steady)) <= allowed;
+    }
+
     private long tolerance(MetricId metric) {
         long amount = Math.abs(metric.of(steady));
         if (isFarOver()) {
@@ -69,7 +85,8 @@ record Extrapolation(Counts steady, long deliveries) {
         return Math.abs(held - retained) < retained / LEAK_TOLERANCE_DIVISOR;
     }
 
-    private boolean isFarOver() {
+    /** Whether the full run would take minutes. */
+    boolean isFarOver() {
         return RunBudget.isFarOver(effort(), deliveries);
     }
 

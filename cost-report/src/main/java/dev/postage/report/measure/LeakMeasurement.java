@@ -19,7 +19,6 @@ import dev.postage.report.measure.heap.LeakFinder;
 import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.ServiceSnapshot;
 import dev.postage.report.verdict.Judged;
@@ -44,9 +43,8 @@ record LeakMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan, L
     /** Throws a {@link LaunchException} if a run or its dump fails. */
     Leaks of(Judged judged) throws LaunchException, InterruptedException {
         Cost cost = judged.cost();
-        long messages =
-                cost.figures().messages() / Operations.perDelivery(cost.runs().fingerprint());
-        Extrapolation whole = new Extrapolation(cost.figures().steady(), messages);
+        Extrapolation whole = Extrapolation.of(cost);
+        long messages = whole.deliveries();
         for (long few : plan.isService() ? List.<Long>of() : whole.shorterLengthsForLeaks()) {
             Leaks scaled = inShortRuns(judged, few, (double) messages / few);
             if (whole.isMatchedBy(scaled)) {

@@ -2,6 +2,7 @@ package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.lines.CallSites;
 import dev.postage.report.cost.lines.LineCollector;
@@ -54,6 +55,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
             SourceMatcher sources = new SourceMatcher(runs.plan().program().classPath());
             CallTree withEntries =
                     tree(cost, cost.figures().messages(), cost.figures().steady(), classes);
+            warnIfRough(cost, withEntries);
             CallTree tree = MethodEntries.removedFrom(withEntries);
             return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
                     .withSources(sources::of)
@@ -88,6 +90,19 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
         }
     }
 
+    private void warnIfRough(Cost cost, CallTree tree) {
+        Extrapolation whole = Extrapolation.of(cost);
+        List<String> rough = cost.metrics().stream()
+                .filter(metric -> whole.isFarOver() && !whole.isMatchedBy(tree.total(), List.of(metric)))
+                .map(MetricId::displayName)
+                .toList();
+        if (!rough.isEmpty()) {
+            runs.listener()
+                    .warning("The source lines of " + runs.plan().name() + " are rough in " + String.join(", ", rough)
+                            + ", because counting all its messages by line would take minutes");
+        }
+    }
+
     private Map<Long, List<MeasuredLine>> smallerSizes(Cost cost, List<String> classes)
             throws LaunchException, InterruptedException {
         Map<Long, List<MeasuredLine>> lines = new HashMap<>();
@@ -111,10 +126,13 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
             throws LaunchException, InterruptedException {
         long deliveries = messages / Operations.perDelivery(cost.runs().fingerprint());
         Extrapolation whole = new Extrapolation(steady, deliveries);
+        // the largest size decides, because the runs of all sizes add up
+        boolean takesMinutes = Extrapolation.of(cost).isFarOver();
         for (long few : whole.shorterLengths()) {
             Optional<CallTree> scaled = shortTree(few, classes)
                     .map(tree -> tree.map((method, counts) -> whole.scaled(counts, few)))
-                    .filter(tree -> whole.isMatchedBy(tree.total(), cost.metrics()));
+                    .filter(tree -> whole.isMatchedBy(tree.total(), cost.metrics())
+                            || (takesMinutes && whole.isMatchedInEffortBy(tree.total())));
             if (scaled.isPresent()) {
                 return scaled.get();
             }

@@ -45,7 +45,11 @@ final class ExpensiveMessagesIT {
 
     @BeforeEach
     void compile() throws IOException {
-        String source = Files.writeString(folder.resolve("Sum.java"), SOURCE).toString();
+        compile(SOURCE);
+    }
+
+    private void compile(String text) throws IOException {
+        String source = Files.writeString(folder.resolve("Sum.java"), text).toString();
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(
                                 null,
@@ -87,6 +91,19 @@ final class ExpensiveMessagesIT {
                         .ends(3)
                         .out())
                 .contains("Sum.add(Sum.java:7) allocates Object[]: 1 object");
+    }
+
+    @Test
+    void takesRoughLinesRatherThanMinutesIfAListGrowsInSteps() throws Exception {
+        compile(SOURCE.replace("150_000", "7_000_000")
+                .replace("Object[] kept;", "java.util.List<Object> kept = new java.util.ArrayList<>();")
+                .replace("kept = new Object[] {kept}", "kept.add(null)"));
+        Files.writeString(folder.resolve("version"), "2.2");
+
+        CommandLineRun run = run("count --at 1,100,200 --limit *:instructions<=1000", "", Map.of());
+
+        assertThat(run.ends(3).out()).contains("Sum.add(Sum.java:6)");
+        assertThat(run.err()).contains("The source lines of Sum are rough in objects");
     }
 
     @Test

@@ -35,6 +35,17 @@ final class ExtrapolationTest {
     }
 
     @Test
+    void matchesInEffortIfOnlyACheapMetricDiffers() {
+        assertThat(FAR_OVER.isMatchedInEffortBy(new Counts(60_000_000_000L, 240_000, 0)))
+                .isTrue();
+        assertThat(FAR_OVER.isMatchedInEffortBy(new Counts(50_000_000_000L, 200_000, 0)))
+                .isFalse();
+        assertThat(new Extrapolation(new Counts(1_000, 1, 80_000_000_000L), 1_000)
+                        .isMatchedInEffortBy(new Counts(1_000, 1, 16_000)))
+                .isFalse();
+    }
+
+    @Test
     void acceptsOnePercentIfTheFullRunWouldTakeMinutes() {
         assertThat(FAR_OVER.isMatchedBy(new Counts(59_400_000_000L, 199_999, 0), MetricId.standard()))
                 .isTrue();
