@@ -33,7 +33,12 @@ record ExplainingRuns(RunnerFactory runners, Cleanup cleanup, Listener listener)
                     ? withLines(judged, planned.plan(), request, cost -> judge.apply(cost, planned.limits()))
                     : result);
         }
-        return new WorkerPool<>(Collections.nCopies(request.independent() ? request.workers() : 1, this)).all(jobs);
+        try {
+            return new WorkerPool<>(Collections.nCopies(request.independent() ? request.workers() : 1, this)).all(jobs);
+        } catch (InterruptedException e) {
+            listener.warning("The command was stopped before it had found all source lines and holders of leaks");
+            throw e;
+        }
     }
 
     /** The rows of a service already have their steady lines. */

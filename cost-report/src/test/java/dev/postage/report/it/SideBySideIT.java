@@ -45,7 +45,7 @@ final class SideBySideIT {
         assertThat(run.err())
                 .doesNotContain("the file is taken")
                 .containsOnlyOnce("again on its own")
-                .endsWith(" again on its own, because it was not exact beside other scenarios\n");
+                .endsWith(" again on its own, because it failed or was not exact beside other scenarios\n");
     }
 
     @Test

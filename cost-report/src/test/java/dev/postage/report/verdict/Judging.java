@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** Judges and what they are given, for tests. */
-final class Judging {
+public final class Judging {
     private Judging() {}
 
-    static Judge judge(List<ScopedLimit> commandLine, Cost... recorded) {
+    public static Judge judge(List<ScopedLimit> commandLine, Cost... recorded) {
         Optional<BaselineFile> baseline =
                 recorded.length == 0 ? Optional.empty() : Optional.of(BaselineFile.of("main", List.of(recorded)));
         return new Judge(baseline, commandLine);
     }
 
-    static List<Limit> limits(String... texts) throws LimitException {
+    public static List<Limit> limits(String... texts) throws LimitException {
         List<Limit> limits = new ArrayList<>();
         for (String text : texts) {
             limits.add(Limit.parse(text, new Origin.ConfigurationLine("postage.yaml", 1)));

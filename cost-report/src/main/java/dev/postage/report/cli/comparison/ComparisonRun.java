@@ -78,7 +78,7 @@ public record ComparisonRun(
                 new RunSeries(messages.deliveries(), false, 1).measuring(asked),
                 messages,
                 session);
-        Findings findings = findings("comparison");
+        Findings findings = findings(plan.name() + " on " + library.name() + " " + String.join(" and ", versions));
         Invocation command = typed;
         ReportDocument document;
         try {

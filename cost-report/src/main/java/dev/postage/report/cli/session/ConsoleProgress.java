@@ -6,6 +6,7 @@ import dev.postage.report.measure.PreviewListener;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -39,6 +40,8 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
         if (preview.isPresent() && results.stream().allMatch(Judged.class::isInstance)) {
             preview.get().accept(new Report(results, false));
             purpose = "finding the expensive lines, ";
+        } else if (results.stream().anyMatch(ConsoleProgress::breaksLimit)) {
+            purpose = "a limit is broken, ";
         }
     }
 
@@ -50,6 +53,10 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
     @Override
     public void warning(String sentence) {
         console.note(sentence);
+    }
+
+    private static boolean breaksLimit(ScenarioResult result) {
+        return result instanceof Judged judged && judged.verdict() instanceof Verdict.Breach;
     }
 
     @Override
@@ -65,7 +72,8 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
     @Override
     public void scenarioRepeats(String scenario) {
         if (!console.showsProgress()) {
-            console.say("measuring " + scenario + " again on its own, because it was not exact beside other scenarios");
+            console.say("measuring " + scenario
+                    + " again on its own, because it failed or was not exact beside other scenarios");
         }
     }
 

@@ -136,6 +136,10 @@ public final class Findings {
      */
     public void finish(String part, Upgrade known) {
         differences = known;
+        // a stop ends the part's programs, which can look like a failed run that the part can do without
+        if (Thread.currentThread().isInterrupted()) {
+            return;
+        }
         unfinished.remove(part);
         if (!unfinished.isEmpty() && reports.size() > announced) {
             announced = reports.size();

@@ -1,12 +1,22 @@
 package dev.postage.report.cli.session;
 
+import static dev.postage.report.sample.Samples.consumer;
+import static dev.postage.report.sample.Samples.cost;
+import static dev.postage.report.verdict.Judging.judge;
+import static dev.postage.report.verdict.Judging.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Scenario;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +99,21 @@ class ProgressTest {
 
         assertThat(first).containsExactly("run 1 of 2", "run 2 of 2", "run 3 of 3");
         assertThat(runs.next()).isEqualTo("run 4 of 5");
+    }
+
+    @Test
+    void saysThatALimitIsBrokenWhileItsLinesAreMeasured() throws Exception {
+        show(false, 120);
+        PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        ConsoleProgress listener = new ConsoleProgress(
+                new Console(ignored, ignored, false, false, Map.of(), Path.of(""), new SummaryLine(), progress));
+        Cost cost = cost(Scenario.of("orders", Expectation.OPEN), consumer(100, 1, 16));
+
+        listener.counted(List.of(judge(List.of(), cost).judge(cost, limits("objects<=0"))));
+        listener.runBegins("orders", 20);
+        runUntil(10);
+
+        assertThat(lines()).containsExactly("postage: [0:10] a limit is broken, run 1 of 1 (orders with n = 20)");
     }
 
     private void show(boolean live, int columns) {
