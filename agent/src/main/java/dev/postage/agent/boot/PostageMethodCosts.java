@@ -45,6 +45,8 @@ public final class PostageMethodCosts {
                 meter.instructions += amount;
             } else if (column == PostageMethodMeter.OBJECTS) {
                 meter.objects += amount;
+            } else if (column == PostageMethodMeter.ARRAY_BYTES) {
+                meter.arrayBytes += amount;
             } else if (column > 0) {
                 meter.event(column, amount);
             }

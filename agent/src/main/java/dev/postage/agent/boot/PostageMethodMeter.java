@@ -2,7 +2,7 @@ package dev.postage.agent.boot;
 
 /**
  * Totals the cost of the project's methods, with their callees, during one test or request. A method's cost is the
- * growth of two running totals while it is on the stack, so no call paths are needed. Only one thread writes to it.
+ * growth of three running totals while it is on the stack, so no call paths are needed. Only one thread writes to it.
  *
  * <p>Each method has a row, and so has each call in a changed file. The constants are the columns of a row.
  */
@@ -28,8 +28,11 @@ public final class PostageMethodMeter {
     /** The first of the events that all rows on the stack are charged for. */
     public static final int STATEMENTS = 13;
 
+    /** The size of the arrays and other objects that are measured as they are allocated. */
+    public static final int ARRAY_BYTES = 19;
+
     /** The number of columns. */
-    public static final int WIDTH = 19;
+    public static final int WIDTH = 20;
 
     // A frame is the offset of its row, followed by these flags.
     static final int CALL_SITE = 1;
@@ -53,6 +56,7 @@ public final class PostageMethodMeter {
 
     long instructions;
     long objects;
+    long arrayBytes;
 
     /** By class number and by number within the class, the offset of the row; 0 if there is none. */
     private int[][] offsets = {};
@@ -90,6 +94,7 @@ public final class PostageMethodMeter {
         if (outermost) {
             cells[row + INSTRUCTIONS] -= instructions;
             cells[row + OBJECTS] -= objects;
+            cells[row + ARRAY_BYTES] -= arrayBytes;
         }
         stack[++top] = row << FLAG_BITS | flags | (outermost ? OUTERMOST : 0);
     }
@@ -110,6 +115,7 @@ public final class PostageMethodMeter {
         if ((frame & OUTERMOST) != 0) {
             cells[row + INSTRUCTIONS] += instructions;
             cells[row + OBJECTS] += objects;
+            cells[row + ARRAY_BYTES] += arrayBytes;
             if (thrown) {
                 cells[row + THROWN]++;
             }

@@ -93,7 +93,8 @@ final class InclusiveBlock {
     private static Map<String, Long> events(BlockInput payload) throws CountsFormatException {
         Map<String, Long> events = new HashMap<>();
         for (int left = payload.count("events", 2); left > 0; left--) {
-            events.put(payload.text("an event"), payload.number("a count"));
+            // a large suite repeats a few labels a million times
+            events.put(payload.text("an event").intern(), payload.number("a count"));
         }
         return events;
     }

@@ -51,6 +51,7 @@ final class OptionParser {
     private long warmUp;
     private boolean held;
     private Optional<Set<String>> methods = Optional.empty();
+    private boolean methodsGiven;
     private boolean longTimeouts;
     private String requests = "";
     private int rowsVersion = Hooks.ROWS_VERSION;
@@ -113,7 +114,7 @@ final class OptionParser {
             case "pin" -> pinned = OptionValues.choice(key, value, "on", "off");
             case "tree" -> tree(value);
             case "lines" -> lines.add(value);
-            case "methods" -> methods = Optional.of(OptionValues.linesOf(key, value));
+            case "methods" -> setMethods(key, value);
             case "warmup" -> warmUp = OptionValues.number(key, value);
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
@@ -192,7 +193,21 @@ final class OptionParser {
                 // another thread would take hash codes out of the fixed sequence
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
                 longTimeouts,
-                methods);
+                !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods);
+    }
+
+    private void setMethods(String key, String value) {
+        methodsGiven = true;
+        methods = switch (value) {
+            case "off" -> Optional.empty();
+            case "on" -> Optional.of(Set.of());
+            default -> Optional.of(OptionValues.linesOf(key, value));
+        };
+    }
+
+    /** A test runner's main class is not the program's own. A service is spared the time that totalling methods takes. */
+    private boolean runsTests() {
+        return !tests.isEmpty() || OwnCode.of(List.of()).isEmpty();
     }
 
     /** Whoever names tests or a delivery point for a JVM of their own has said what to count. */

@@ -38,6 +38,7 @@ final class SuiteFileReader {
         format = switch (first) {
             case "baseline-version 5" -> SuiteFormat.of(5);
             case "baseline-version 6" -> SuiteFormat.of(6);
+            case "baseline-version 7" -> SuiteFormat.of(7);
             default -> SuiteFormat.CURRENT;
         };
         Header.read(lines, "baseline-version " + format.version());

@@ -11,6 +11,7 @@ package dev.postage.report.baseline;
  * @param followsTests whether verdicts take renamed tests and changed test data into account
  * @param waivesOutliers whether the only test that grew among many unchanged ones is waived
  * @param requiresCheckedRows whether a run can miss a pass because its rows were edited or failing
+ * @param judgedByMethods whether growth is attributed by what the changed methods cost, and not by statistics
  */
 public record SuiteFormat(
         int version,
@@ -20,12 +21,13 @@ public record SuiteFormat(
         boolean waivesStrayObjects,
         boolean followsTests,
         boolean waivesOutliers,
-        boolean requiresCheckedRows) {
-    static final SuiteFormat CURRENT = of(7);
+        boolean requiresCheckedRows,
+        boolean judgedByMethods) {
+    static final SuiteFormat CURRENT = of(8);
 
     static SuiteFormat of(int version) {
         boolean since5 = version >= 5;
         boolean since6 = version >= 6;
-        return new SuiteFormat(version, since5, since5, since5, since5, since6, since6, since6);
+        return new SuiteFormat(version, since5, since5, since5, since5, since6, since6, since6, version >= 8);
     }
 }

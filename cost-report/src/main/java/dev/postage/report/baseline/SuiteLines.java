@@ -9,6 +9,7 @@ import dev.postage.report.cost.code.MainResources;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.SavedMethod;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.OutsideWork;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.TestDetails;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
  *   own-thread
  *   data DIGEST
  * unloaded CLASS METHOD[/OVERLOAD] DIGEST
- * code CLASS METHOD[/OVERLOAD] DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES]]
+ * code CLASS METHOD[/OVERLOAD] DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES [ENTRIES [METRIC NUMBER]...]]]
  * code JAR &lt;jar&gt; DIGEST [INSTRUCTIONS 0 0]
  * resource NAME [DIGEST]...
  * </pre>
@@ -89,7 +90,13 @@ final class SuiteLines {
         String outline = method.lines().isEmpty() ? "" : " " + method.lines() + " " + escape(method.calls());
         return kind + " " + escape(className) + " " + escape(method.name() + method.overload()) + " " + method.digest()
                 + (method.exact().isEmpty() ? "" : "/" + method.exact()) + outline
-                + method.cost().map(cost -> " " + format(cost)).orElse("");
+                + method.cost().map(SuiteLines::formatMethodCost).orElse("");
+    }
+
+    private static String formatMethodCost(Counts cost) {
+        long entries = cost.extra(MethodCost.ENTRIES);
+        return " " + format(cost)
+                + (entries == 0 ? "" : " " + entries + formatExtra(cost.retaining(MethodCost.OPERATIONS)));
     }
 
     /** The line of a resource. */
@@ -207,10 +214,17 @@ final class SuiteLines {
         }
         String lines = fields.hasNext() && !name.equals(MethodCode.LIBRARY) ? fields.word() : "";
         String calls = lines.isEmpty() ? "" : fields.name();
-        Optional<Counts> cost = fields.hasNext() ? Optional.of(counts(fields)) : Optional.empty();
+        Optional<Counts> cost = fields.hasNext() ? Optional.of(methodCost(fields)) : Optional.empty();
         fields.end();
         return new SavedMethod(
                 name, label.substring(name.length()), digest, digests.length > 1 ? digests[1] : "", lines, calls, cost);
+    }
+
+    private static Counts methodCost(Fields fields) {
+        Counts standard = counts(fields);
+        long entries = fields.hasNext() ? fields.number(1) : 0;
+        return withExtra(standard, fields)
+                .plus(new Counts(0, 0, 0, new TreeMap<>(Map.of(MethodCost.ENTRIES, entries))));
     }
 
     private static Counts counts(Fields fields) {

@@ -16,6 +16,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.runs.SourceNames;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,7 @@ final class SuiteUpdate {
     private final SavedSuite earlier;
     private final SuiteCost suite;
     private final Renewal renewal;
+    private final Map<MethodKey, Counts> methodCosts;
     private final SortedMap<String, Recorded> entries;
     private final Map<String, SavedSuite.Details> details;
     private final Map<String, Counts> drift = new HashMap<>();
@@ -47,11 +49,20 @@ final class SuiteUpdate {
         this.renewal = renewal;
         this.entries = new TreeMap<>(earlier.file().scenarios());
         this.details = new HashMap<>(earlier.details());
+        this.methodCosts = methodCosts(suite);
+    }
+
+    /** A method includes its callees if the agent has totalled it, and a library never does. */
+    private static Map<MethodKey, Counts> methodCosts(SuiteCost suite) {
+        Map<MethodKey, Counts> totals = SuiteCost.methodTotals(suite.tests());
+        Map<MethodKey, Counts> costs = suite.methodCosts();
+        costs.replaceAll((method, own) -> totals.getOrDefault(SourceNames.stable(method), own));
+        return costs;
     }
 
     /** To be called once. */
     SavedSuite result() {
-        SavedCode loaded = SavedCode.of(suite.code(), suite.methodCosts());
+        SavedCode loaded = SavedCode.of(suite.code(), methodCosts);
         dropObsolete(loaded);
         boolean allRan = earlier.absentFrom(suite).stream()
                 .noneMatch(entry -> entries.containsKey(entry) && details.containsKey(entry));
@@ -101,13 +112,11 @@ final class SuiteUpdate {
         boolean changed = renewal.cause().isPresent()
                 || hasNewClasses(loaded)
                 || suite.tests().stream().anyMatch(test -> renewal.of(test) == Renewal.Action.REWRITE);
-        if (allRan && renewal.actions().isEmpty()) {
+        if (allRan && (renewal.actions().isEmpty() || !earlier.format().judgedByMethods())) {
             return loaded;
         }
         SavedCode updated = earlier.code()
-                .updatedBy(
-                        suite.code(),
-                        Optional.of(suite.methodCosts()).filter(costs -> allRan || earlier.isMostlyIn(suite)));
+                .updatedBy(suite.code(), Optional.of(methodCosts).filter(costs -> allRan || earlier.isMostlyIn(suite)));
         if (!changed) {
             // which classes a run loads also depends on chance
             Set<String> known = earlier.code().topLevelClasses();
@@ -118,7 +127,7 @@ final class SuiteUpdate {
 
     /** Such as a component that a framework has discovered, and that no changed method leads to. */
     private boolean hasNewClasses(SavedCode loaded) {
-        Stream<String> used = suite.methodCosts().keySet().stream()
+        Stream<String> used = methodCosts.keySet().stream()
                 .filter(code -> !code.name().equals(MethodCode.LIBRARY))
                 .map(MethodKey::className);
         return used.anyMatch(name -> loaded.knows(name) && !earlier.code().knows(name));

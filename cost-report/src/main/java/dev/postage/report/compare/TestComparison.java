@@ -10,6 +10,7 @@ import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.MovedTests;
+import dev.postage.report.compare.suites.Recount;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
@@ -39,12 +40,12 @@ record TestComparison(
         if (options.limits().isEmpty() && options.subject() != Subject.SCENARIOS_OR_TESTS) {
             checkout.limitToChange(base, now);
         }
-        CountedSuites reached = counter(now).count(List.of());
+        CountedSuites reached = counter(now).count();
         if (!reached.suites().isEmpty() || reached.build().unreached().isEmpty()) {
             return reached;
         }
         checkout.includeAll();
-        return counter(now).count(List.of());
+        return counter(now).count();
     }
 
     /**
@@ -60,23 +61,24 @@ record TestComparison(
         Optional<SavedSuites> cached = cachedBase(suites);
         Optional<CountedSuites> counted = cached.isPresent()
                 ? Optional.empty()
-                : Optional.of(counter(base).count(List.of()));
+                : Optional.of(counter(base).count());
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
         return judge(
-                new MovedTests(before, suites).followed(),
+                new MovedTests(before, suites),
                 counted,
-                checkout.movedToNewerJdk() ? counter(now).count(List.of()) : suites,
+                checkout.movedToNewerJdk() ? counter(now).count() : suites,
                 findings);
     }
 
     /** @param counted the base's run; empty if its counts came from the cache */
     private MethodComparison judge(
-            SavedSuites before, Optional<CountedSuites> counted, CountedSuites suites, Findings findings)
+            MovedTests moved, Optional<CountedSuites> counted, CountedSuites suites, Findings findings)
             throws LimitException, IOException, InterruptedException {
         checkout.steps().step("comparing the tests");
+        SavedSuites before = moved.followed();
         MethodComparison methods = new MethodComparison(before.code().editsIn(suites.classes()));
-        new SuiteComparison(base.name(), before, suites, options.limits(), options.strict())
-                .reports(counter(now), methods, folder)
+        new SuiteComparison(base.name(), before, suites, moved, options.limits(), options.strict())
+                .reports(new Recount(counter(base), counter(now), suites, moved, findings.notes()), methods, folder)
                 .forEach(findings::put);
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)

@@ -130,7 +130,8 @@ public final class AcceptedReport {
                 .map(first -> new TestSuite.Cause(
                         first,
                         cause.tests(),
-                        all.stream().filter(code -> !code.equals(first)).toList()))
+                        all.stream().filter(code -> !code.equals(first)).toList(),
+                        cause.indirect()))
                 .orElse(cause);
     }
 

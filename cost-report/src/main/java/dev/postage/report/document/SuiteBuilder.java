@@ -67,7 +67,8 @@ final class SuiteBuilder {
                         .map(test -> new TestSuite.TestName(
                                 test.names().get(0), test.method().descriptor()))
                         .toList(),
-                cause.alternatives().stream().map(ChangedCode::of).toList());
+                cause.alternatives().stream().map(ChangedCode::of).toList(),
+                cause.isIndirect() ? Optional.of(true) : Optional.empty());
     }
 
     private static TestSuite.Test test(JudgedTest test, List<MetricId> metrics, boolean compared) {

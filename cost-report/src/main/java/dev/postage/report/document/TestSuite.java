@@ -126,9 +126,11 @@ public record TestSuite(
      * A change in the code, with the tests whose growth it best explains.
      *
      * @param tests each exceeds a limit on growth, and is listed under no other cause; the largest growth first
-     * @param alternatives other changes that all of these tests ran, the likeliest first
+     * @param alternatives other changes that add to that growth or can affect all of these tests, the likeliest first
+     * @param indirect present and true if the change was not seen to grow by enough, and is only the likeliest one
      */
-    public record Cause(ChangedCode code, List<TestName> tests, List<ChangedCode> alternatives) {}
+    public record Cause(
+            ChangedCode code, List<TestName> tests, List<ChangedCode> alternatives, Optional<Boolean> indirect) {}
 
     /** Identifies a test, as in its {@link Check}s. */
     public record TestName(String name, String descriptor) {}
@@ -258,7 +260,10 @@ public record TestSuite(
                 .collect(Collectors.toSet());
         List<Cause> open = causes.stream()
                 .map(it -> new Cause(
-                        it.code(), it.tests().stream().filter(broken::contains).toList(), it.alternatives()))
+                        it.code(),
+                        it.tests().stream().filter(broken::contains).toList(),
+                        it.alternatives(),
+                        it.indirect()))
                 .filter(cause -> !cause.tests().isEmpty())
                 .map(blame)
                 .toList();

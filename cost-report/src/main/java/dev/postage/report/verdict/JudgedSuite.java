@@ -6,7 +6,6 @@ import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.platform.PlatformEffect;
@@ -62,10 +61,9 @@ public record JudgedSuite(
     }
 
     /** The rows that break a default limit, which a second run may clear. */
-    public List<TestCost> suspects() {
+    public List<JudgedTest> suspects() {
         return tests.stream()
                 .filter(test -> test.checks().stream().anyMatch(LimitCheck::breaksDefault))
-                .map(JudgedTest::cost)
                 .toList();
     }
 
@@ -126,7 +124,13 @@ public record JudgedSuite(
         boolean nothingCompared = baseline.isPresent()
                 && checks.stream().allMatch(check -> check.before().isEmpty());
         boolean unclear = platform.filter(effect -> !effect.unclear().isEmpty()).isPresent();
-        return incomplete || unclear || nothingCompared || !missingInBaseline().isEmpty() || !unmeasured.isEmpty()
+        boolean unsettled = tests.stream().anyMatch(JudgedTest::isUnsettled);
+        return incomplete
+                        || unsettled
+                        || unclear
+                        || nothingCompared
+                        || !missingInBaseline().isEmpty()
+                        || !unmeasured.isEmpty()
                 ? ExitCode.NOT_COMPARABLE
                 : ExitCode.WITHIN_LIMITS;
     }

@@ -168,6 +168,11 @@ public record JudgedTest(
                 .toList();
     }
 
+    /** Whether it broke a limit, but could not be counted again to rule out chance. */
+    public boolean isUnsettled() {
+        return checks.stream().anyMatch(check -> Waiver.NOT_RECOUNTED.explains(check.waiver()));
+    }
+
     /** The same test with its broken default limits waived. The user's own limits stay broken. */
     public JudgedTest waived(Waiver waiver, String... detail) {
         return waivedIf(check -> true, waiver, detail);

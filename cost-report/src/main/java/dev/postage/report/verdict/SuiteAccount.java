@@ -4,7 +4,6 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +25,6 @@ public record SuiteAccount(
         List<CodeChange> changed,
         List<LargeGrowth> outside) {
     public static final SuiteAccount NONE = new SuiteAccount(Map.of(), Set.of(), List.of(), List.of(), List.of());
-
-    /** The same account, in which these rows are failing too. */
-    public SuiteAccount withFailing(List<MethodKey> rows) {
-        Map<MethodKey, Unchecked> all = new HashMap<>(unchecked);
-        rows.forEach(row -> all.put(row, Unchecked.FAILING));
-        return new SuiteAccount(all, tolerated, absent, changed, outside);
-    }
 
     /** The same account for other changes, such as those of all modules. */
     public SuiteAccount withChanged(List<CodeChange> methods) {

@@ -1,6 +1,7 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteFormat;
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
@@ -8,12 +9,14 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Replaces the strict default limits of a row with {@linkplain SuiteLimits#failing those that fail any gate}. */
@@ -31,8 +34,9 @@ public final class WideLimits {
      *
      * @param strict the row, checked against its strict limits
      * @param metrics the metrics that were measured
+     * @param format that of its baseline
      */
-    public static JudgedTest check(JudgedTest strict, List<MetricId> metrics) {
+    public static JudgedTest check(JudgedTest strict, List<MetricId> metrics, SuiteFormat format) {
         if (strict.entry(Phase.STEADY).isEmpty()) {
             return strict;
         }
@@ -43,6 +47,7 @@ public final class WideLimits {
         AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(strict.cost(), metrics)), given).stream()
                 .filter(limit -> !includesClassLoading(strict, limit.measure()))
                 .map(limit -> sinceAccepted(strict, strict.check(limit)))
+                .map(check -> format.judgedByMethods() ? ofAllRuns(strict, check) : check)
                 // most rows have no I/O at all
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0
@@ -51,6 +56,37 @@ public final class WideLimits {
                 .map(check -> isOutweighed(strict, check) ? Waiver.OUTWEIGHED.applyTo(check) : check)
                 .forEach(checks::add);
         return strict.with(List.copyOf(checks));
+    }
+
+    /**
+     * One more query counts even if the mean of the later runs hides it, because it is in the first run or in a few
+     * among many. Returns the check that shows it, or else the given one.
+     */
+    private static LimitCheck ofAllRuns(JudgedTest row, LimitCheck check) {
+        MetricId metric = check.limit().measure().id();
+        if (check.outcome() != LimitCheck.Outcome.HELD
+                || !SuiteLimits.isOperation(metric)
+                || row.compared().later().isEmpty()
+                || row.entry(Phase.COLD).isEmpty()) {
+            return check;
+        }
+        Function<Phase, LimitCheck> exact = phase -> row.check(new Limit(
+                new Measure(phase, metric),
+                new Bound.Growth(BigDecimal.ZERO, BigDecimal.ZERO),
+                check.limit().origin()));
+        LimitCheck first = exact.apply(Phase.COLD);
+        LimitCheck later = exact.apply(Phase.STEADY);
+        if (row.cost().allRuns().runs() != row.runsBefore()) {
+            return first.breaksDefault() ? first : check;
+        }
+        long added = Stream.of(first, later)
+                .mapToLong(it -> it.actual().difference()
+                        - it.before().map(Amount::difference).orElse(0L))
+                .sum();
+        return Stream.of(first, later)
+                .filter(it -> added > 0 && it.breaksDefault())
+                .findFirst()
+                .orElse(check);
     }
 
     private static boolean includesClassLoading(JudgedTest test, Measure measure) {

@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
@@ -143,7 +144,11 @@ record LargeSuite(Path folder, Shape shape, int size) {
                     NONE,
                     List.of(new CodeCounts.Use(0, 100 + added - own, 0, 0), new CodeCounts.Use(i + 1, 100 + own, 0, 0)),
                     0,
-                    ""));
+                    "",
+                    Optional.empty(),
+                    List.of(
+                            new InclusiveCost(SHARED, 1, 100 + added - own, 0, Map.of()),
+                            new InclusiveCost(new MethodName(owner, name, "()V"), 1, 100 + own, 0, Map.of()))));
         }
         return CartCountsFile.file(tests, new CodeCounts(classes(change), units, details));
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When growth fails a suite, and which change gets the blame. Forty tests run {@code Cart.add}, and ten also {@code pay}. */
+/** When growth fails against a baseline of version 7, and which change gets the blame. Forty tests run {@code Cart.add}, and ten also {@code pay}. */
 final class ReadCausesTest extends ReadCommandFixture {
     private static final String CART = """
             class Cart {
@@ -59,7 +59,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     @BeforeEach
     void saveBaseline() throws IOException {
         counts(original, TESTS, test -> 1_000, 0);
-        read(0, "suite.counts", "--strict", "--save-baseline", "main");
+        saveVersion7("suite.counts", "--strict");
     }
 
     /** @param own the instructions of each test, by its number, without {@code oneTime} */
@@ -259,7 +259,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     void aChangeThatOnlyOtherTestsRanFailsATestThatReadsItsStateAndGrowsTenfold() throws IOException {
         String source = CART.replace("kept = \"added\"", "kept.toString()");
         counts(Sources.classFiles(folder, "Cart", source), TESTS, test -> 1_000, 0);
-        read(0, "suite.counts", "--strict", "--save-baseline", "main");
+        saveVersion7("suite.counts", "--strict");
 
         List<byte[]> edited = Sources.classFiles(folder, "Cart", source.replace("paid", "due"));
         counts(edited, TESTS, test -> test == 20 ? 12_000 : test == 21 ? 9_000 : 1_000, 0);
@@ -283,7 +283,7 @@ final class ReadCausesTest extends ReadCommandFixture {
         Files.delete(folder.resolve("baselines/main.tests"));
         String source = CART + "@interface Batch { int size() default 50; }";
         counts(Sources.classFiles(folder, "Cart", source), TESTS, test -> 1_000, 0);
-        read(0, "suite.counts", "--strict", "--save-baseline", "main");
+        saveVersion7("suite.counts", "--strict");
 
         counts(
                 Sources.classFiles(folder, "Cart", source.replace("50", "1")),
@@ -298,7 +298,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     @Test
     void oneErraticTestAmongManyIsNotBlamedOnAChangeThatItDidNotRun() throws IOException {
         counts(original, 60, test -> 10_000, 0);
-        read(0, "suite.counts", "--no-strict", "--save-baseline", "main");
+        saveVersion7("suite.counts", "--no-strict");
         List<byte[]> edited = Sources.classFiles(folder, "Cart", "final " + CART);
 
         counts(edited, 60, test -> test < 2 ? 50_000 : 10_000, 0);
@@ -319,7 +319,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     void codeThatTheBaselineLacksIsNotCalledUnchanged() throws IOException {
         Files.delete(folder.resolve("baselines/main.tests"));
         counts(Sources.classFiles(folder, "Other", "class Other {}"), TESTS, test -> 1_000, 0);
-        read(0, "suite.counts", "--strict", "--save-baseline", "main");
+        saveVersion7("suite.counts", "--strict");
         counts(original, TESTS, test -> 2_000, 0);
 
         assertThat(check(0)).contains("it ran code that the baseline does not list");

@@ -87,6 +87,17 @@ abstract class ReadCommandFixture {
                 exitCode, Stream.concat(Stream.of("read"), Stream.of(options)).toArray(String[]::new));
     }
 
+    /** Saves the baseline {@code main} as version 7, whose rules do not know what a method costs with its callees. */
+    void saveVersion7(String... options) throws IOException {
+        read(
+                0,
+                Stream.concat(Stream.of("--save-baseline", "main"), Stream.of(options))
+                        .toArray(String[]::new));
+        Files.writeString(
+                folder.resolve("baselines/main.tests"),
+                text("baselines/main.tests").replace("version 8", "version 7"));
+    }
+
     String text(String file) throws IOException {
         return Files.readString(folder.resolve(file));
     }

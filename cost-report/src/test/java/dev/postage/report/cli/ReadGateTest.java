@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What fails the default gate, what gets a notice, and which method is named. Every test runs both methods of a cart. */
+/** What fails the default gate of a baseline of version 7, what gets a notice, and which method is named. Every test runs both methods of a cart. */
 final class ReadGateTest extends ReadCommandFixture {
     private static final String SAME = "kept = null;";
     private static final String HEAVIER = "kept = new Cart();";
@@ -66,7 +66,7 @@ final class ReadGateTest extends ReadCommandFixture {
 
     private void save(String body, Run... tests) throws IOException {
         counts("now.counts", body, tests);
-        read(0, "now.counts", "--save-baseline", "main");
+        saveVersion7("now.counts");
     }
 
     private String check(int exitCode, String... options) {
@@ -122,8 +122,8 @@ final class ReadGateTest extends ReadCommandFixture {
     @Test
     void aBaselineRemembersThatItIsStrict() throws IOException {
         counts("now.counts", SAME, costs(1_000));
-        read(0, "now.counts", "--save-baseline", "main", "--strict");
-        read(0, "now.counts", "--save-baseline", "main", "--limit=Skipped.*:objects<=+1%");
+        saveVersion7("now.counts", "--strict");
+        saveVersion7("now.counts", "--limit=Skipped.*:objects<=+1%");
         counts("now.counts", HEAVIER, costs(1_100));
 
         check(3);

@@ -123,8 +123,12 @@ final class ReadRenewalTest extends ReadCommandFixture {
         check(0, cart(1, 0), "--limit", "*:instructions<=+0%");
         check(0, cart(2, 0));
         check(3, cart(2, 0), "--strict");
-        assertThat(save(cart(1, 0)))
-                .isEqualTo(Files.readString(STORED.resolve("version-5.tests")).replace("version 5", "version 7"));
+        // the costs of methods mean something else in version 8, and are recorded again
+        String costOfMethod = "(?m)(?<=^code .{1,80}) \\d+ 0 0$";
+        assertThat(save(cart(1, 0)).replaceAll(costOfMethod, ""))
+                .isEqualTo(Files.readString(STORED.resolve("version-5.tests"))
+                        .replace("version 5", "version 8")
+                        .replaceAll(costOfMethod, ""));
     }
 
     @ParameterizedTest

@@ -131,8 +131,9 @@ final class ReadRequestsTest extends ReadCommandFixture {
     }
 
     @Test
-    void anotherEndpointMayBecomeTheFirstToBeCalled() throws IOException {
-        save(service("same").orders(1_000).row(Kind.ENDPOINT, "GET /", 9_000));
+    void anotherEndpointMayBecomeTheFirstToBeCalledInVersion7() throws IOException {
+        service("same").orders(1_000).row(Kind.ENDPOINT, "GET /", 9_000).write(folder.resolve("a.counts"));
+        saveVersion7("a.counts", "--strict");
         check(0, service("heavier").orders(9_000).row(Kind.ENDPOINT, "GET /", 1_000));
     }
 
@@ -235,6 +236,30 @@ final class ReadRequestsTest extends ReadCommandFixture {
         ServiceCountsFile counts = service("same").orders(5_000, 5_000).row(Kind.TEST, "buys", 100);
         output(0, counts, "--limit", "*:instructions<=1000");
         output(3, counts, "--limit", "* /*:instructions<=1000");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            in the first request,       10000 900 900 900,     20000 900 900 900,     3
+            in a new first statement,   900 900 900 900,       10000 900 900 900,     3
+            in one of many requests,    9000 9000 9000 9000 9000 9000 9000, 9000 9000 9000 10000 9000 9000 9000, 3
+            the real request moves up,  9000 10000 9000 9000,  10000 9000 9000 9000,  0
+            the real request moves on,  10000 9000 9000 9000,  9000 10000 9000 9000,  0
+            """)
+    void oneMoreStatementCountsInAnyRequest(String story, String before, String now, int exitCode) throws IOException {
+        output(0, service("same").orders(numbers(before)), "--save-baseline", "main");
+
+        assertThat(check(exitCode, service("heavier").orders(numbers(now))))
+                .as(story)
+                .contains(exitCode == 0 ? "(exit code 0)" : "sql.statements");
+    }
+
+    @Test
+    void aStatementThatWasSavedInTheFirstRequestCannotComeBackUnnoticed() throws IOException {
+        output(0, service("heavier").orders(20_000, 900, 900), "--save-baseline", "main");
+        output(0, service("same").orders(19_000, 900, 900), "--save-baseline", "main");
+
+        check(3, service("heavier").orders(20_000, 900, 900));
     }
 
     @Test

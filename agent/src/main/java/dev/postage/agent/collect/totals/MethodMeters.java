@@ -37,7 +37,8 @@ public final class MethodMeters {
             "socket.roundtrips",
             "exceptions.frames",
             "file.syncs",
-            "file.operations");
+            "file.operations",
+            InclusiveCost.ARRAY_BYTES);
 
     private static final int COLUMN_BITS = 5;
     private static final int ROW_BITS = 24;
@@ -64,6 +65,9 @@ public final class MethodMeters {
         for (AllocationSite site : sites.allocations()) {
             boolean pattern = site.type().equals("java.util.regex.Pattern");
             columns[site.slot()] = (byte) (pattern ? PostageMethodMeter.PATTERNS : PostageMethodMeter.OBJECTS);
+            if (site.measured()) {
+                columns[site.slot() + 1] = PostageMethodMeter.ARRAY_BYTES;
+            }
         }
         for (MetricSite site : sites.metrics()) {
             columns[site.slot()] = site.metric() < BuiltInMetric.COUNT ? COLUMN_OF_METRIC[site.metric()] : IGNORED;
@@ -100,6 +104,7 @@ public final class MethodMeters {
             // a thread that wakes up meanwhile subtracts the running totals
             if (start > 0
                     && row[PostageMethodMeter.DEPTH] == 0
+                    && row[PostageMethodMeter.ARRAY_BYTES] >= 0
                     && (row[PostageMethodMeter.INSTRUCTIONS] | row[PostageMethodMeter.OBJECTS]) >= 0) {
                 add(reading, entry >> ROW_BITS << COLUMN_BITS, row);
             }

@@ -135,6 +135,7 @@ public final class Build {
         }
         exchange.set("modules", tests.modules());
         exchange.set("classes", tests.classes());
+        exchange.set("excluded", tests.excluded());
         exchange.set("changed", changed);
         exchange.set("scenarios", scenarios && tests.modules().isEmpty());
         exchange.set("whole", whole);

@@ -11,13 +11,19 @@ import java.util.Optional;
  * @param costMode the value of the system property {@code postage.cost}
  * @param modules the folders of modules that an earlier run has built; empty for all that the change can reach
  * @param classes the test classes that must run; empty for all. Others may run too
+ * @param excluded tests among those classes that should not run, as {@code package.Class#method}
  * @param agent empty to run the tests as the project does, with its own JDK and JaCoCo
  */
 public record TestSelection(
-        Kind kind, String costMode, List<Path> modules, Collection<String> classes, Optional<SuiteAgent> agent) {
+        Kind kind,
+        String costMode,
+        List<Path> modules,
+        Collection<String> classes,
+        Collection<String> excluded,
+        Optional<SuiteAgent> agent) {
     /** Only compiles. */
     public static final TestSelection NONE =
-            new TestSelection(Kind.NONE, "skip", List.of(), List.of(), Optional.empty());
+            new TestSelection(Kind.NONE, "skip", List.of(), List.of(), List.of(), Optional.empty());
 
     /** The kinds of tests. */
     public enum Kind {
@@ -28,12 +34,22 @@ public record TestSelection(
 
     /** Tests without {@code @MessageCost}. */
     public static TestSelection ordinary(List<Path> modules, Collection<String> classes, Optional<SuiteAgent> agent) {
-        return new TestSelection(Kind.ORDINARY, "skip", modules, classes, agent);
+        return new TestSelection(Kind.ORDINARY, "skip", modules, classes, List.of(), agent);
     }
 
     /** Classes that have tests with {@code @MessageCost}. */
     public static TestSelection costTests(Collection<BuiltModule> modules, Collection<String> classes, String mode) {
         return new TestSelection(
-                Kind.COST, mode, modules.stream().map(BuiltModule::folder).toList(), classes, Optional.empty());
+                Kind.COST,
+                mode,
+                modules.stream().map(BuiltModule::folder).toList(),
+                classes,
+                List.of(),
+                Optional.empty());
+    }
+
+    /** The same selection, which leaves out these tests. */
+    public TestSelection without(Collection<String> tests) {
+        return new TestSelection(kind, costMode, modules, classes, tests, agent);
     }
 }

@@ -69,6 +69,10 @@ public final class TestConfigurer implements MojoExecutionListener {
                         || Exchange.setting("tests").contains("cost"))) {
             parameters.set("test", String.join(",", classes));
         }
+        // older versions of Surefire cannot exclude a method
+        if (Exchange.isSet("excluded") && execution.getVersion().matches("2\\.(19|2\\d).*|[3-9]\\..*")) {
+            parameters.set("test", parameters.get("test") + ",!" + String.join(",!", Exchange.setting("excluded")));
+        }
         reportEveryTest(parameters, reports);
         Exchange.report(module, "reports", reports);
         if (Exchange.isSet("agent") && !execution.getGoal().equals("verify")) {

@@ -9,7 +9,6 @@ import dev.postage.report.verdict.ScopedLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -46,15 +45,6 @@ public record CountedSuites(
         return outcomes.failures().keySet().stream()
                 .filter(test -> !others.contains(test))
                 .toList();
-    }
-
-    /** The costs of a module without its unfinished tests; empty if no test ran in it. */
-    Optional<SuiteCost> finished(String module) {
-        List<ReportedTest> unfinished = unfinished();
-        return Optional.ofNullable(suites.get(module))
-                .map(suite -> suite.withTests(suite.tests().stream()
-                        .filter(row -> unfinished.stream().noneMatch(test -> test.isRunOf(module, row.method())))
-                        .toList()));
     }
 
     /** The modules that fail without the agent too, and did not at the base. */

@@ -43,6 +43,11 @@ public final class MovedTests {
                 before.notes());
     }
 
+    /** The module in which the tests of one of today's were at the base. */
+    String origin(String module) {
+        return origins.getOrDefault(module, module);
+    }
+
     private List<ReportedTest> followed(List<ReportedTest> tests) {
         Stream<ReportedTest> moved = origins.keySet().stream()
                 .flatMap(module -> tests.stream()

@@ -4,15 +4,16 @@ import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.cause.BaseCommit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -28,10 +31,15 @@ import java.util.stream.Stream;
  * What each method cost in each test of a commit. Nobody knows yet which methods and tests the next change will edit, so
  * there can be millions of entries, and they stay text until they are needed.
  *
- * @param rows by module and row: its number of runs, and then an entry for each method that it ran, separated by spaces
+ * @param rows by module and row: its number of runs, and then an entry for each method and library that it ran, separated by spaces
  */
 public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, String>> rows) {
-    private static final String SQL = "sql.statements";
+    private static final List<String> EVENTS = Stream.concat(
+                    Stream.of(InclusiveCost.ARRAY_BYTES, InclusiveCost.DEFERRED), MethodCost.OPERATIONS.stream())
+            .toList();
+
+    /** An entry starts with the method's index, its instructions, its objects and its entries. */
+    private static final int FIRST_EVENT = 4;
 
     static SavedMethodCosts of(Map<String, SuiteCost> suites) {
         List<MethodKey> methods = new ArrayList<>();
@@ -42,36 +50,80 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
         });
         Map<String, Map<String, String>> rows = new TreeMap<>();
         suites.forEach((module, suite) -> suite.tests()
-                .forEach(row ->
-                        rows.computeIfAbsent(module, any -> new TreeMap<>()).put(nameOf(row), text(row, index))));
+                .forEach(row -> rows.computeIfAbsent(module, any -> new TreeMap<>())
+                        .put(BaseCommit.nameOf(row), text(row, index))));
         return new SavedMethodCosts(methods, rows);
     }
 
     private static String text(TestCost row, ToIntFunction<InclusiveCost> index) {
         StringBuilder text = new StringBuilder().append(row.allRuns().runs());
-        for (InclusiveCost cost : costsOf(row)) {
-            if (SourceSite.in(cost.method().descriptor()).isEmpty()) {
-                text.append(' ').append(index.applyAsInt(cost));
-                for (long number : new long[] {
-                    cost.instructions(),
-                    cost.blocks(),
-                    cost.entries(),
-                    cost.events().getOrDefault(InclusiveCost.DEFERRED, 0L),
-                    cost.events().getOrDefault(SQL, 0L)
-                }) {
-                    text.append(',').append(number);
-                }
-            }
-        }
+        Stream.concat(row.inclusive().stream(), libraries(row))
+                .filter(cost -> SourceSite.in(cost.method().descriptor()).isEmpty())
+                .forEach(cost -> {
+                    text.append(' ').append(index.applyAsInt(cost));
+                    text.append(',').append(cost.instructions());
+                    text.append(',').append(cost.blocks());
+                    text.append(',').append(cost.entries());
+                    // most events are zero
+                    for (int event = 0; event < EVENTS.size() && !cost.events().isEmpty(); event++) {
+                        text.append(',').append(cost.events().getOrDefault(EVENTS.get(event), 0L));
+                    }
+                });
         return text.toString();
+    }
+
+    /** The cost of a library's own code, in the form of a method's. */
+    private static Stream<InclusiveCost> libraries(TestCost row) {
+        return row.details().stream()
+                .flatMap(details -> details.uses().stream())
+                .filter(use -> use.code().name().equals(MethodCode.LIBRARY))
+                .map(use -> new InclusiveCost(
+                        new MethodName(use.code().className(), MethodCode.LIBRARY, ""),
+                        0,
+                        use.cost().instructions(),
+                        use.cost().blocks(),
+                        Map.of(
+                                InclusiveCost.ARRAY_BYTES,
+                                use.cost().bytes()
+                                        - MethodCost.SMALLEST_OBJECT_BYTES
+                                                * use.cost().blocks())));
     }
 
     private static MethodCost parse(String entry) {
         long[] numbers =
                 Stream.of(entry.split(",", 0)).mapToLong(Long::parseLong).toArray();
-        Map<String, Long> extra =
-                Map.of(MethodCost.ENTRIES, numbers[3], InclusiveCost.DEFERRED, numbers[4], SQL, numbers[5]);
-        return new MethodCost(new Counts(numbers[1], numbers[2], 0, new TreeMap<>(extra)), Map.of());
+        SortedMap<String, Long> extra = new TreeMap<>(Map.of(MethodCost.ENTRIES, numbers[3]));
+        for (int event = 0; FIRST_EVENT + event < numbers.length; event++) {
+            extra.put(EVENTS.get(event), numbers[FIRST_EVENT + event]);
+        }
+        return new MethodCost(new Counts(numbers[1], numbers[2], 0, extra), Map.of());
+    }
+
+    private MethodKey methodOf(String entry) {
+        return methods.get(Integer.parseInt(entry, 0, entry.indexOf(','), 10));
+    }
+
+    /** The rows of a module, as {@link BaseCommit#rows} has them. */
+    Map<String, LongFunction<Map<MethodKey, Counts>>> rowsOf(String module, Edits edits) {
+        Map<MethodKey, MethodKey> successors = edits.successors(Set.copyOf(methods));
+        Map<String, LongFunction<Map<MethodKey, Counts>>> costs = new HashMap<>();
+        rows.getOrDefault(module, Map.of())
+                .forEach((row, text) -> costs.put(row, runs -> costsIn(text, runs, successors)));
+        return costs;
+    }
+
+    private Map<MethodKey, Counts> costsIn(String row, long runs, Map<MethodKey, MethodKey> successors) {
+        List<String> words = List.of(row.split(" ", 0));
+        double factor = runs / Double.parseDouble(words.get(0));
+        Map<MethodKey, Counts> costs = new HashMap<>();
+        for (String entry : words.subList(1, words.size())) {
+            MethodKey method = methodOf(entry);
+            costs.merge(
+                    successors.getOrDefault(method, method),
+                    parse(entry).basis().map(total -> Math.round(factor * total)),
+                    Counts::plus);
+        }
+        return costs;
     }
 
     /** Adds up the edited methods on both sides, given the verdict on each module of the later one. */
@@ -83,12 +135,12 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
             Optional<List<String>> entries =
                     suite.account().doesSameWork(row) ? entries(module, row.cost()) : Optional.empty();
             for (String entry : entries.orElse(List.of())) {
-                MethodKey old = methods.get(Integer.parseInt(entry, 0, entry.indexOf(','), 10));
+                MethodKey old = methodOf(entry);
                 if (successors.containsKey(old)) {
                     sums.before().merge(successors.get(old), parse(entry), MethodCost::plus);
                 }
             }
-            for (InclusiveCost cost : costsOf(row.cost())) {
+            for (InclusiveCost cost : row.cost().inclusive()) {
                 MethodKey key = MethodCost.keyOf(cost);
                 if (edits.methods().containsKey(key)) {
                     sums.all().merge(key, MethodCost.of(cost), MethodCost::plus);
@@ -114,22 +166,10 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
     /** Empty unless the row ran as often at this commit. In a new module, it may have come from any other. */
     private Optional<List<String>> entries(String module, TestCost row) {
         return (rows.containsKey(module) ? Stream.of(rows.get(module)) : rows.values().stream())
-                .flatMap(ofModule -> Stream.ofNullable(ofModule.get(nameOf(row))))
+                .flatMap(ofModule -> Stream.ofNullable(ofModule.get(BaseCommit.nameOf(row))))
                 .findFirst()
                 .map(text -> List.of(text.split(" ", 0)))
                 .filter(words -> Long.parseLong(words.get(0)) == row.allRuns().runs())
                 .map(words -> words.subList(1, words.size()));
-    }
-
-    /** The work of a handler is in its shared row too. */
-    private static List<InclusiveCost> costsOf(TestCost row) {
-        return row.details()
-                .filter(any -> !row.isHandler())
-                .map(TestDetails::inclusive)
-                .orElse(List.of());
-    }
-
-    private static String nameOf(TestCost row) {
-        return TestCost.nameOf(row.method()) + row.method().descriptor();
     }
 }

@@ -6,66 +6,65 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.Failed;
-import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
-import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScopedLimit;
-import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.account.SuiteBooks;
+import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.cause.Rerun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Compares the ordinary tests of two commits, module by module, as {@code postage read} compares them with a baseline.
+ * Compares the ordinary tests of two commits, module by module.
  *
  * @param base the name of the earlier commit
  * @param limits the limits as the user wrote them; each applies in the modules that have a matching test
  * @param strict whether small growth fails too
  */
-public record SuiteComparison(String base, SavedSuites before, CountedSuites now, List<String> limits, boolean strict) {
-    /** More tests of one module than this do not grow together by chance. */
-    private static final int MAX_SUSPECTS = 3;
+public record SuiteComparison(
+        String base, SavedSuites before, CountedSuites now, MovedTests moved, List<String> limits, boolean strict) {
 
     /**
      * One report for each module with tests, and one for each test or module that has begun to fail.
      *
-     * @param counter runs the working tree's tests again
+     * @param recount counts the tests that are about to fail again
      * @param methods receives what the changed methods cost
      * @param scratch a folder for the baselines
      * @throws LimitException if a limit cannot apply to tests
      */
-    public Map<String, ReportDocument> reports(SuiteCounter counter, MethodComparison methods, Path scratch)
+    public Map<String, ReportDocument> reports(Recount recount, MethodComparison methods, Path scratch)
             throws IOException, LimitException, InterruptedException {
         Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
         for (String module : now.suites().keySet()) {
-            verdicts.put(module, judge(module, Optional.empty(), scratch));
+            verdicts.put(module, judge(module, Rerun.NONE, methods.edits(), scratch));
         }
-        Map<String, ReportDocument> failures = newFailures();
-        if (failures.isEmpty()) {
-            verdicts.putAll(judgeAgain(doubtful(verdicts), counter, scratch));
+        for (Map.Entry<String, Rerun> rerun :
+                recount.suspectsOf(verdicts, scratch).entrySet()) {
+            JudgedSuite first = verdicts.get(rerun.getKey());
+            if (!rerun.getValue().confirms(first.suspects())) {
+                verdicts.put(rerun.getKey(), judge(rerun.getKey(), rerun.getValue(), methods.edits(), scratch));
+            }
         }
         Map<String, ReportDocument> reports = new LinkedHashMap<>();
         addChangedMethods(verdicts, methods.edits());
         methods.add(before.methodCosts().comparedWith(verdicts, methods.edits()));
         verdicts.forEach((module, verdict) -> reports.put(label(module), ReportDocument.of(verdict, false)));
-        reports.putAll(failures);
+        reports.putAll(newFailures());
         return reports;
     }
 
@@ -107,59 +106,29 @@ public record SuiteComparison(String base, SavedSuites before, CountedSuites now
         return reports;
     }
 
-    /** The modules with a few suspects. There are none if another module fails the command anyway. */
-    private static List<String> doubtful(Map<String, JudgedSuite> verdicts) {
-        boolean certain = verdicts.values().stream()
-                .anyMatch(verdict -> verdict.suspects().size() > MAX_SUSPECTS);
-        return verdicts.keySet().stream()
-                .filter(module -> !certain && !verdicts.get(module).suspects().isEmpty())
-                .toList();
-    }
-
-    /** Runs whole modules, because a test on its own would pay for the caches that others usually fill. */
-    private Map<String, JudgedSuite> judgeAgain(List<String> modules, SuiteCounter counter, Path scratch)
-            throws LimitException, InterruptedException {
-        Map<String, JudgedSuite> verdicts = new HashMap<>();
-        if (modules.isEmpty()) {
-            return verdicts;
-        }
-        try {
-            CountedSuites again = counter.count(now.build().folders(modules));
-            for (String module : modules) {
-                verdicts.put(module, judge(module, again.finished(module), scratch));
-            }
-            return verdicts;
-        } catch (LaunchException | IOException unusable) {
-            // a second run can only clear suspects, so without one the first verdict stands
-            return verdicts;
-        }
-    }
-
-    private JudgedSuite judge(String module, Optional<SuiteCost> rerun, Path scratch)
+    private JudgedSuite judge(String module, Rerun rerun, Edits edits, Path scratch)
             throws IOException, LimitException {
         SuiteCost suite = now.suites().get(module);
         Path folder = Files.createTempDirectory(scratch, "suite");
-        Optional<String> baseline = Optional.of(Baselines.isName(base) ? base : "base")
-                .filter(any -> before.baselines().containsKey(module));
-        if (baseline.isPresent()) {
+        Optional<String> baseline = Optional.empty();
+        if (before.baselines().containsKey(module)) {
+            baseline = Optional.of(Baselines.isName(base) ? base : "base");
             before.restore(module, folder, baseline.get());
         }
-        SuiteGate gate = new SuiteGate(
-                folder, limitsOf(suite, baseline.isPresent()), baseline, Optional.empty(), Optional.of(strict));
-        return withFailing(module, waiveUnfinished(module, gate.judge(suite, rerun)));
+        Predicate<MethodKey> then = among(before.unfinished(), module);
+        BaseCommit commit = new BaseCommit(
+                base,
+                before.methodCosts().rowsOf(moved.origin(module), edits),
+                then,
+                then.or(among(now.unfinished(), module))
+                        .or(row -> before.troubles().containsKey(module)));
+        return new SuiteGate(
+                        folder, limitsOf(suite, baseline.isPresent()), baseline, Optional.empty(), Optional.of(strict))
+                .judge(suite, commit, rerun);
     }
 
-    /** Only the build knows the failures at the base, and those outside the test method. */
-    private JudgedSuite withFailing(String module, JudgedSuite judged) {
-        List<ReportedTest> unfinished = Stream.concat(before.unfinished().stream(), now.unfinished().stream())
-                .toList();
-        return judged.with(judged.account()
-                .withFailing(judged.tests().stream()
-                        .filter(row -> row.grown().isEmpty())
-                        .map(row -> row.cost().method())
-                        .filter(row -> before.troubles().containsKey(module)
-                                || unfinished.stream().anyMatch(test -> test.isRunOf(module, row)))
-                        .toList()));
+    private static Predicate<MethodKey> among(List<ReportedTest> tests, String module) {
+        return row -> tests.stream().anyMatch(test -> test.isRunOf(module, row));
     }
 
     private List<String> limitsOf(SuiteCost suite, boolean hasBaseline) throws LimitException {
@@ -175,24 +144,5 @@ public record SuiteComparison(String base, SavedSuites before, CountedSuites now
 
     private static boolean matches(ScopedLimit limit, SuiteCost suite) {
         return !suite.tests().stream().allMatch(test -> limit.fitsNone(test.names()));
-    }
-
-    /** A test that was cut short at the base costs more as soon as it gets further. */
-    private JudgedSuite waiveUnfinished(String module, JudgedSuite judged) {
-        UnaryOperator<JudgedTest> waive = row -> before.unfinished().stream()
-                        .anyMatch(test -> test.isRunOf(module, row.cost().method()))
-                ? row.waived(Waiver.UNFINISHED, base)
-                : row;
-        List<GrowthCause> causes = judged.causes().stream()
-                .map(cause -> new GrowthCause(
-                        cause.change(),
-                        cause.tests().stream()
-                                .map(waive)
-                                .filter(row -> !row.grown().isEmpty())
-                                .toList(),
-                        cause.alternatives()))
-                .filter(cause -> !cause.tests().isEmpty())
-                .toList();
-        return judged.explained(judged.tests().stream().map(waive).toList(), causes, judged.notices());
     }
 }

@@ -13,6 +13,7 @@ import dev.postage.report.measure.suite.BuildFolders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,17 +29,17 @@ import java.util.Set;
  */
 public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Path changedFiles) {
 
-    private record Run(TestOutcomes outcomes, Map<String, Path> counts) {}
+    private record Run(TestOutcomes outcomes, Map<String, Path> counts) {
+        static final Run NONE = new Run(new TestOutcomes(Set.of(), Set.of(), Map.of()), Map.of());
+    }
 
     /**
-     * Builds the commit if necessary, and runs its tests.
+     * Builds the commit if necessary, and runs the tests that the change can reach.
      *
-     * @param modules the folders of those to test; empty for all that the change can reach
      * @throws LaunchException if a module could not be counted, and no other has any tests
      */
-    public CountedSuites count(List<Path> modules) throws LaunchException, IOException, InterruptedException {
-        String step = modules.isEmpty() ? "testing" : "repeating the tests of";
-        BuildResult first = checkout.run(step, commit, TestSelection.ordinary(modules, Set.of(), agent(false)));
+    public CountedSuites count() throws LaunchException, IOException, InterruptedException {
+        BuildResult first = checkout.run("testing", commit, TestSelection.ordinary(List.of(), Set.of(), agent(false)));
         TestOutcomes outcomes = TestOutcomes.of(first);
         Set<ReportedTest> failed = outcomes.failures().keySet();
         TestOutcomes plain = again("checking the failed tests of", first, failed, Optional.empty())
@@ -72,6 +73,46 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
         return new CountedSuites(suites, outcomes, excused, recounted, first.mainCode(), troubles, first);
     }
 
+    /**
+     * Runs some tests once more, and returns the costs of those that finished, by module.
+     *
+     * @param classes as in {@link TestSelection}, like {@code excluded}
+     * @throws LaunchException if the commit does not build, or the tests of a module break down
+     */
+    Map<String, SuiteCost> recount(
+            Collection<String> modules, Collection<String> classes, Collection<String> excluded, boolean longTimeouts)
+            throws LaunchException, IOException, InterruptedException {
+        List<Path> folders = checkout.build(commit).stream()
+                .filter(module -> modules.contains(module.name()))
+                .map(BuiltModule::folder)
+                .toList();
+        if (folders.isEmpty()) {
+            return Map.of();
+        }
+        BuildResult result = checkout.run(
+                "repeating tests of",
+                commit,
+                TestSelection.ordinary(folders, classes, agent(longTimeouts)).without(excluded));
+        if (result.counts().isEmpty() && result.breakdown().isPresent()) {
+            throw checkout.failure(
+                    "the tests of " + commit.name() + " did not finish: "
+                            + result.breakdown().get(),
+                    result);
+        }
+        Set<ReportedTest> failed = TestOutcomes.of(result).failures().keySet();
+        Map<String, SuiteCost> suites = new HashMap<>();
+        for (BuiltModule module : result.finished()) {
+            read(module, result, Run.NONE, List.of())
+                    .ifPresent(suite -> suites.put(
+                            module.name(),
+                            suite.withTests(suite.tests().stream()
+                                    .filter(row -> failed.stream()
+                                            .noneMatch(test -> test.isRunOf(module.name(), row.method())))
+                                    .toList())));
+        }
+        return suites;
+    }
+
     private Optional<SuiteAgent> agent(boolean longTimeouts) throws LaunchException {
         return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, changedFiles, longTimeouts));
     }
@@ -79,7 +120,7 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
     private Run again(String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException {
         if (tests.isEmpty()) {
-            return new Run(new TestOutcomes(Set.of(), Set.of(), Map.of()), Map.of());
+            return Run.NONE;
         }
         List<Path> modules =
                 first.folders(tests.stream().map(ReportedTest::module).toList());

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param ofTests whether it is part of the project's tests
  * @param callsMore whether it has a call or an allocation that it did not have
  * @param redirect the token of the new call, if the edit has only put that call in place of others
- * @param costBefore what it cost in all tests of the baseline, without its callees
+ * @param costBefore as in {@link SavedMethod#cost}
  */
 public record CodeChange(
         Kind kind,

@@ -40,6 +40,15 @@ public final class CodeDiff {
 
     /** The changes, sorted by class. */
     public static List<CodeChange> between(SavedCode before, ProjectCode now) {
+        return between(before, now, true);
+    }
+
+    /**
+     * The same with a choice.
+     *
+     * @param newMethodsDeclare whether a new method with code also counts as a change in the declaration of its class
+     */
+    public static List<CodeChange> between(SavedCode before, ProjectCode now, boolean newMethodsDeclare) {
         Set<String> known = before.topLevelClasses();
         List<CodeChange> changes = new ArrayList<>();
         SortedMap<String, List<MethodCode>> classes = now.byClass();
@@ -47,7 +56,7 @@ public final class CodeDiff {
             if (known.contains(SavedCode.topLevel(name))) {
                 List<SavedMethod> saved = before.classes().getOrDefault(name, List.of());
                 changes.addAll(new CodeDiff(saved).changes(comparable(methods, saved)));
-                inDetail(saved, methods).ifPresent(changes::add);
+                inDetail(saved, methods, newMethodsDeclare).ifPresent(changes::add);
             }
         });
         before.classes().forEach((name, saved) -> {
@@ -77,7 +86,8 @@ public final class CodeDiff {
     }
 
     /** Finds an edit that only the exact digests show, or a new member that a framework may discover. */
-    private static Optional<CodeChange> inDetail(List<SavedMethod> saved, List<MethodCode> methods) {
+    private static Optional<CodeChange> inDetail(
+            List<SavedMethod> saved, List<MethodCode> methods, boolean newMethodsDeclare) {
         Set<String> exact = saved.stream()
                 .filter(each -> !each.exact().isEmpty())
                 .map(each -> identity(each) + each.exact())
@@ -91,6 +101,7 @@ public final class CodeDiff {
                                 .isPresent())
                 .filter(method -> identities.contains(identity(method))
                         || (isExposed(method)
+                                && (newMethodsDeclare || method.lines().isEmpty())
                                 && !names.contains(
                                         SourceNames.stable(method.key().name()))))
                 .max(Comparator.comparing(CodeDiff::isExposed))

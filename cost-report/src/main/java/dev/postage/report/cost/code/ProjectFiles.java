@@ -1,7 +1,11 @@
 package dev.postage.report.cost.code;
 
+import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +42,23 @@ public record ProjectFiles(
                 .filter(type -> new String(type.bytes(), StandardCharsets.UTF_8).contains(fileName))
                 .map(CompiledClass::name)
                 .collect(Collectors.toSet());
+    }
+
+    /** The stable key of the method in whose source each of these stands: that around a lambda, or else itself. */
+    public Map<MethodKey, MethodKey> owners(Collection<MethodKey> methods) {
+        Map<String, List<MethodKey>> byClass = methods.stream().collect(Collectors.groupingBy(MethodKey::className));
+        Map<MethodKey, MethodKey> owners = new HashMap<>();
+        for (CompiledClass type : loaded) {
+            if (byClass.containsKey(type.name())) {
+                LambdaOwners lambdas = new LambdaOwners(type.bytes());
+                for (MethodKey method : byClass.get(type.name())) {
+                    String[] owner =
+                            lambdas.of(method.name(), method.descriptor()).split("\\.", 2);
+                    owners.put(method, SourceNames.stable(new MethodKey(type.name(), owner[0], owner[1])));
+                }
+            }
+        }
+        return owners;
     }
 
     /** Each class once, by its binary name. */

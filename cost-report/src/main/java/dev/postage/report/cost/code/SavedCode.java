@@ -1,5 +1,6 @@
 package dev.postage.report.cost.code;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
@@ -137,13 +138,24 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
         return !saved.isEmpty() && saved.stream().map(CodeDiff::identity).noneMatch(CodeDiff.identity(method)::equals);
     }
 
-    /** What a method and its overloads cost in all tests, without their callees; zero if the baseline does not say. */
+    /** The sum of the {@linkplain SavedMethod#cost costs} of a library, or of a method and its overloads; zero if the baseline does not say. */
     public Counts costOf(MethodKey method) {
         String name = SourceNames.stable(method.name());
         return classes.getOrDefault(SourceNames.stable(method.className()), List.of()).stream()
                 .filter(saved -> saved.name().equals(name))
                 .flatMap(saved -> saved.cost().stream())
                 .reduce(Counts.ZERO, Counts::plus);
+    }
+
+    /** What a method cost in all tests, with its callees and the number of its calls; empty if the baseline does not say. */
+    public Optional<Counts> totalOf(MethodKey stable) {
+        String overload = "/" + new Digest().name(stable.descriptor()).shortHex();
+        return classes.getOrDefault(stable.className(), List.of()).stream()
+                .filter(saved -> saved.name().equals(stable.name()))
+                .filter(saved -> saved.overload().isEmpty() || saved.overload().equals(overload))
+                .flatMap(saved -> saved.cost().stream())
+                .filter(cost -> cost.extra(InclusiveCost.ENTRIES) > 0)
+                .findFirst();
     }
 
     /** The names of the top-level classes and libraries. */

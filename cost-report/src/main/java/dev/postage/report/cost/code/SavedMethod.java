@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
  * @param exact the digest of its {@link MethodCode.Exact}; empty for test code, and if an earlier release saved it
  * @param lines the tokens of its lines, one after the other
  * @param calls the tokens of its calls and allocations, one after the other
- * @param cost what it cost in all tests together, without its callees; empty if only some tests ran
+ * @param cost what it cost in all tests together; empty if only some tests ran. It includes the callees if it has the
+ *     number of calls, which it never has before baseline version 8
  */
 public record SavedMethod(
         String name, String overload, String digest, String exact, String lines, String calls, Optional<Counts> cost) {

@@ -5,14 +5,16 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a method cost in all its calls, with its callees and lambdas. Recursion counts once, and bytes are not counted.
+ * What a method cost in all its calls, with its callees and lambdas. Recursion counts once.
  *
  * @param total has the {@link #ENTRIES} and the events of an {@link InclusiveCost} as extra metrics
  * @param sites the same for each call that it makes; empty on the earlier side of a comparison
@@ -23,6 +25,12 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     /** The label of {@link InclusiveCost#entries}. */
     public static final String ENTRIES = InclusiveCost.ENTRIES;
 
+    /** The labels of the operations that verdicts look at. */
+    public static final List<String> OPERATIONS = List.of("sql.statements", "http.calls");
+
+    /** A header and one field, on a 64-bit JVM. */
+    public static final long SMALLEST_OBJECT_BYTES = 16;
+
     /** Converts what the agent recorded for a method, or for one call in it. */
     public static MethodCost of(InclusiveCost raw) {
         SortedMap<String, Long> extra = new TreeMap<>(raw.events());
@@ -31,6 +39,28 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
         return SourceSite.in(raw.method().descriptor())
                 .map(site -> new MethodCost(Counts.ZERO, Map.of(site, counts)))
                 .orElseGet(() -> new MethodCost(counts, Map.of()));
+    }
+
+    /**
+     * The numbers that verdicts rest on: its {@link #ENTRIES}, the standard metrics and the {@link #OPERATIONS}. The bytes are an
+     * estimate, which takes each object to be as small as possible and adds the arrays.
+     */
+    public Counts basis() {
+        long bytes = SMALLEST_OBJECT_BYTES * total.blocks() + total.extra(InclusiveCost.ARRAY_BYTES);
+        return total.filter(label -> label.equals(ENTRIES) || OPERATIONS.contains(label))
+                .plus(new Counts(0, 0, bytes));
+    }
+
+    /** Adds up the records of one method or call. A large suite has millions, so they are not converted one by one. */
+    public static MethodCost sum(List<InclusiveCost> records) {
+        Map<String, Long> events = new HashMap<>();
+        records.forEach(raw -> raw.events().forEach((event, count) -> events.merge(event, count, Long::sum)));
+        return of(new InclusiveCost(
+                records.get(0).method(),
+                records.stream().mapToLong(InclusiveCost::entries).sum(),
+                records.stream().mapToLong(InclusiveCost::instructions).sum(),
+                records.stream().mapToLong(InclusiveCost::blocks).sum(),
+                events));
     }
 
     /** The stable key of the method that such a record belongs to. */

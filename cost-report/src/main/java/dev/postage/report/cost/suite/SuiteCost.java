@@ -1,8 +1,11 @@
 package dev.postage.report.cost.suite;
 
 import dev.postage.agent.counts.HandlerRow;
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.MethodName;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
@@ -77,6 +80,18 @@ public record SuiteCost(
                 .flatMap(test -> test.details().stream())
                 .forEach(details -> details.uses().forEach(use -> costs.merge(use.code(), use.cost(), Counts::plus)));
         return costs;
+    }
+
+    /** The {@link MethodCost#basis} of each method in these rows together, by its stable key. */
+    public static Map<MethodKey, Counts> methodTotals(List<TestCost> rows) {
+        Map<MethodName, List<InclusiveCost>> byName = rows.stream()
+                .flatMap(row -> row.inclusive().stream())
+                .collect(Collectors.groupingBy(InclusiveCost::method));
+        Map<MethodKey, Counts> totals = new HashMap<>();
+        byName.values()
+                .forEach(costs -> totals.merge(
+                        MethodCost.keyOf(costs.get(0)), MethodCost.sum(costs).basis(), Counts::plus));
+        return totals;
     }
 
     /** Whether any row is a test. */

@@ -1,13 +1,18 @@
 package dev.postage.report.cost.suite;
 
 import dev.postage.agent.counts.HandlerRow;
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -80,6 +85,11 @@ public record TestCost(
     public Counts cheapest() {
         RunCosts all = allRuns();
         return row.continued() ? all.total().map(total -> total / all.runs()) : all.lowest();
+    }
+
+    /** What its methods cost with their callees; empty for a handler, whose work is in its shared row too. */
+    public List<InclusiveCost> inclusive() {
+        return isHandler() ? List.of() : details.map(TestDetails::inclusive).orElse(List.of());
     }
 
     /** The first and the later runs together. */
@@ -170,5 +180,17 @@ public record TestCost(
                 || row.handsOver()
                 || Stream.of(MetricType.WAITS, MetricType.SOCKET_WRITES)
                         .anyMatch(metric -> own(available(Phase.STEADY)).extra(metric.key()) > 0);
+    }
+
+    /** What each of these methods cost in all its runs, with callees. One that did not run, or was not totalled, is missing. */
+    public Map<MethodKey, MethodCost> costsOf(Predicate<MethodKey> methods) {
+        Map<MethodKey, MethodCost> costs = new HashMap<>();
+        for (InclusiveCost raw : inclusive()) {
+            MethodKey method = MethodCost.keyOf(raw);
+            if (methods.test(method)) {
+                costs.merge(method, MethodCost.of(raw), MethodCost::plus);
+            }
+        }
+        return costs;
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param arguments a digest of the arguments of all its runs, from 0 to 255. It is 0 unless the agent option {@code test} names it,
  *     because a test framework takes arguments from code that Postage sees
  * @param expectsException whether it passes by throwing an exception
- * @param inclusive the cost of the project's methods with their callees, if two commits are being compared
+ * @param inclusive the cost of the project's methods with their callees; empty unless the agent has totalled them
  */
 public record TestDetails(
         Counts firstOneTime,

@@ -50,7 +50,8 @@ public final class CauseFormatter {
     private static String tests(TestSuite.Cause cause) {
         int tests = cause.tests().size();
         // no test is seen to run a declaration, a resource or a static initialiser
-        boolean indirect = cause.code().kind() == CodeChange.Kind.DECLARATION
+        boolean indirect = cause.indirect().isPresent()
+                || cause.code().kind() == CodeChange.Kind.DECLARATION
                 || cause.code().kind() == CodeChange.Kind.RESOURCE
                 || cause.code().method().equals(Optional.of("<clinit>"));
         return PlainText.counted(tests, "test") + " that "

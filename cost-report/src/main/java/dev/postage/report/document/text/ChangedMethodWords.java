@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 
 /** Puts a {@link ChangedMethod} into words. The results must be escaped before they are printed. */
 public record ChangedMethodWords(ChangedMethod method) {
-    /** As in a stack trace, but without the package. */
+    /** As in a stack trace, but without the package. A static initialiser has no cost here, but the lambdas in it do. */
     public String name() {
         return CauseFormatter.name(method.code())
-                .substring(method.code().className().lastIndexOf('.') + 1);
+                .substring(method.code().className().lastIndexOf('.') + 1)
+                .replace(".<clinit>", ".lambda$static");
     }
 
     /** The change of its total instructions, such as {@code 6.7 times} or {@code -23 %}. */

@@ -8,6 +8,7 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.code.Renames;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
@@ -20,9 +21,10 @@ import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.account.OutsideGrowth;
 import dev.postage.report.verdict.account.SuiteBooks;
-import dev.postage.report.verdict.cause.GateRule;
-import dev.postage.report.verdict.cause.RenewalPlanner;
-import dev.postage.report.verdict.suite.Rerun;
+import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.cause.Rerun;
+import dev.postage.report.verdict.suite.GateRule;
+import dev.postage.report.verdict.suite.RenewalPlanner;
 import dev.postage.report.verdict.suite.SuiteJudge;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,14 +70,41 @@ public record SuiteGate(
         if (rerun.isPresent()) {
             requireSameCode(suite, rerun.get());
         }
-        Optional<SavedSuite> recorded = readBaseline().map(saved -> saved.renamedFor(suite));
+        Optional<SavedSuite> recorded = baselineFor(suite);
+        Rerun second = recorded.flatMap(saved -> rerun.map(saved::comparable))
+                .map(Rerun::of)
+                .orElse(Rerun.NONE);
+        return judge(suite, recorded, second, Optional.empty());
+    }
+
+    /** Judges the suite against a baseline that was saved from another commit just now. */
+    public JudgedSuite judge(SuiteCost suite, BaseCommit base, Rerun rerun) throws LimitException, IOException {
+        Optional<SavedSuite> saved = readBaseline();
+        Optional<SavedSuite> recorded = saved.map(it -> it.renamedFor(suite));
+        boolean renamed = !saved.map(it -> it.details().keySet())
+                .equals(recorded.map(it -> it.details().keySet()));
+        BaseCommit followed =
+                renamed ? base.renamed(new Renames(saved.orElseThrow().code(), suite.code())::ofRow) : base;
+        return judge(suite, recorded, rerun, Optional.of(followed));
+    }
+
+    /**
+     * The baseline, with the names that its tests have in a suite.
+     *
+     * @throws IOException if it is missing or damaged
+     */
+    public Optional<SavedSuite> baselineFor(SuiteCost suite) throws IOException {
+        return readBaseline().map(saved -> saved.renamedFor(suite));
+    }
+
+    private JudgedSuite judge(SuiteCost suite, Optional<SavedSuite> recorded, Rerun rerun, Optional<BaseCommit> base)
+            throws LimitException, IOException {
         JudgedSuite checked =
                 check(recorded.map(saved -> saved.comparable(suite)).orElse(suite), recorded);
-        JudgedSuite judged = recorded.map(saved -> new GateRule(
-                                saved, strict.orElse(saved.strict()), new Rerun(rerun.map(saved::comparable)))
-                        .apply(checked))
+        JudgedSuite judged = recorded.map(saved -> new GateRule(saved, isStrict(recorded), rerun, base).apply(checked))
                 .orElse(checked);
-        return new SuiteBooks(judged, recorded.filter(any -> judged.isCompared()), isStrict(recorded)).close();
+        return new SuiteBooks(judged, judged.isCompared() ? recorded : Optional.empty(), isStrict(recorded), base)
+                .close();
     }
 
     private boolean isStrict(Optional<SavedSuite> saved) {
@@ -187,7 +216,7 @@ public record SuiteGate(
         JudgedSuite checked = new SuiteJudge(earlier, given).judge(saved.comparable(suite));
         return checked.isCompared()
                 ? RenewalPlanner.plan(
-                        saved, suite, new GateRule(saved, strictly, new Rerun(Optional.empty())).apply(checked))
+                        saved, suite, new GateRule(saved, strictly, Rerun.NONE, Optional.empty()).apply(checked))
                 : Renewal.complete(strictly);
     }
 

@@ -12,6 +12,7 @@ import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
+import dev.postage.report.verdict.cause.BaseCommit;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -25,8 +26,9 @@ import java.util.Set;
  *
  * @param baseline empty unless the suite was compared with one
  * @param strict whether small growth fails too
+ * @param base empty unless two commits are compared
  */
-public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, boolean strict) {
+public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, boolean strict, Optional<BaseCommit> base) {
     /** The same suite with its account. */
     public JudgedSuite close() {
         SuiteCost suite = judged.cost();
@@ -54,6 +56,11 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
     }
 
     private Optional<Unchecked> unchecked(JudgedTest row) {
+        // only the build knows the failures at the base, and those outside the test method
+        if (row.grown().isEmpty()
+                && base.filter(it -> it.unfinished().test(row.cost().method())).isPresent()) {
+            return Optional.of(Unchecked.FAILING);
+        }
         if (row.checks().isEmpty()
                 || row.checks().stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN)) {
             return Optional.empty();
@@ -76,18 +83,18 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
         }
         return row.edited()
                 ? Optional.of(Unchecked.EDITED)
-                : Optional.of(Unchecked.WAIVED).filter(any -> isWaived(row));
+                : isWaived(row, saved) ? Optional.of(Unchecked.WAIVED) : Optional.empty();
     }
 
     /** Whether only a waiver keeps it from failing. Growth that is too small to fail has been checked, whatever its cause. */
-    private boolean isWaived(JudgedTest row) {
+    private boolean isWaived(JudgedTest row, SavedSuite saved) {
         Set<Waiver> conclusive =
                 EnumSet.of(Waiver.SMALL, Waiver.PASSED_RERUN, Waiver.BUYS_SPEED, Waiver.OUTWEIGHED, Waiver.UNFINISHED);
         return row.checks().stream()
                         .map(LimitCheck::waiver)
                         .anyMatch(it -> it.isPresent() && conclusive.stream().noneMatch(kind -> kind.explains(it)))
                 && (strict
-                        || !WideLimits.check(row, judged.cost().metrics())
+                        || !WideLimits.check(row, judged.cost().metrics(), saved.format())
                                 .grown()
                                 .isEmpty());
     }

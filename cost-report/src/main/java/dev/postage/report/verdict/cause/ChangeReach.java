@@ -22,7 +22,7 @@ import java.util.Set;
  * Works out which changes can affect a test: those that it ran, and those that prepare a class that it uses. Constructors,
  * static initialisers and set-up methods often run before a test begins, and declarations and removed methods never run.
  */
-final class ChangeReach {
+public final class ChangeReach {
     private static final Set<String> SLEEPING =
             Set.of("java.lang.Thread", "java.util.concurrent.TimeUnit", "java.util.concurrent.locks.LockSupport");
 
@@ -45,8 +45,13 @@ final class ChangeReach {
     /** The same for the changed methods that ran anywhere, and so may have set the static fields of their class. */
     private final Map<String, List<Integer>> executed = new HashMap<>();
 
-    /** @param inTests what each method cost in all tests */
-    ChangeReach(List<CodeChange> changes, ProjectCode code, Map<MethodKey, Counts> inTests) {
+    /**
+     * Relates the changes to the code of a suite.
+     *
+     * @param inTests what each method cost in all tests
+     * @param anySetUp whether a method that ran outside the tests prepares its class even if some test ran it too
+     */
+    public ChangeReach(List<CodeChange> changes, ProjectCode code, Map<MethodKey, Counts> inTests, boolean anySetUp) {
         code.methods().forEach(method -> methods.put(method.key(), method));
         Map<String, List<CodeChange>> byClass = new HashMap<>();
         this.changes = changes;
@@ -65,7 +70,7 @@ final class ChangeReach {
             if (ranOutside || inTests.containsKey(change.key())) {
                 executed.computeIfAbsent(owner, name -> new ArrayList<>()).add(position);
             }
-            if (affectsClass(change, ranOutside && !inTests.containsKey(change.key()))) {
+            if (affectsClass(change, ranOutside && (anySetUp || !inTests.containsKey(change.key())))) {
                 byClass.computeIfAbsent(owner, name -> new ArrayList<>()).add(change);
             }
         }
@@ -73,7 +78,7 @@ final class ChangeReach {
     }
 
     /** Whether it has no code that a test could be seen to run, like an annotation on an interface's method. */
-    private boolean isDeclarative(CodeChange change) {
+    public boolean isDeclarative(CodeChange change) {
         return switch (change.kind()) {
             case DECLARATION, REMOVED -> true;
             case CHANGED -> methods.get(change.key()).lines().isEmpty();
@@ -102,7 +107,7 @@ final class ChangeReach {
     }
 
     /** The changes that can affect a test, each with what it cost there without its callees; zero if it did not run. */
-    Map<CodeChange, Counts> of(TestCost test) {
+    public Map<CodeChange, Counts> of(TestCost test) {
         return byTest.computeIfAbsent(test.method(), key -> reachedBy(test));
     }
 
@@ -118,16 +123,8 @@ final class ChangeReach {
         return reached;
     }
 
-    /** Whether it is an edited method without any call or allocation, which can affect other code only through values. */
-    boolean callsNothing(CodeChange change) {
-        return change.kind() == CodeChange.Kind.CHANGED
-                && !isDeclarative(change)
-                && methods.get(change.key()).lines().stream()
-                        .allMatch(line -> line.calls().isEmpty());
-    }
-
     /** Whether the test ran a method of the changed class, or a direct callee of the change, that uses one of the JDK's ways to sleep. */
-    boolean maySleep(CodeChange change, OwnGrowth test) {
+    public boolean maySleep(CodeChange change, OwnGrowth test) {
         return test.code()
                 .filter(method -> methods.containsKey(method)
                         && !Collections.disjoint(SLEEPING, methods.get(method).classesUsed()))
@@ -135,7 +132,7 @@ final class ChangeReach {
     }
 
     /** Whether any of the project's methods that the test ran asks for {@link SystemWork}. */
-    boolean callsSystem(OwnGrowth test) {
+    public boolean callsSystem(OwnGrowth test) {
         return test.code()
                 .filter(methods::containsKey)
                 .map(methods::get)
@@ -145,22 +142,17 @@ final class ChangeReach {
                                         method.classesUsed().contains(entry.className()) && method.calls(entry)));
     }
 
-    /** The {@linkplain CodeChange#token tokens} of the methods that it calls. */
-    List<String> callsOf(CodeChange caller) {
-        return methods.containsKey(caller.key()) ? methods.get(caller.key()).calls() : List.of();
-    }
-
     private boolean calls(CodeChange caller, MethodKey callee) {
         return methods.containsKey(caller.key()) && methods.get(caller.key()).calls(callee);
     }
 
     /** The changes that can affect any test, through reflection or through state that was set up outside the tests. */
-    List<CodeChange> indirect() {
+    public List<CodeChange> indirect() {
         return indirect;
     }
 
     /** The changed declarations of the classes that a test ran, or that its methods name. */
-    List<CodeChange> declarationsUsedBy(OwnGrowth test) {
+    public List<CodeChange> declarationsUsedBy(OwnGrowth test) {
         Set<String> classes = new HashSet<>();
         test.code().filter(methods::containsKey).forEach(method -> {
             classes.add(method.className());
@@ -170,7 +162,7 @@ final class ChangeReach {
     }
 
     /** The changes through which an earlier test may have left other values in the static fields that this one reads. */
-    List<CodeChange> stateReadBy(OwnGrowth test) {
+    public List<CodeChange> stateReadBy(OwnGrowth test) {
         Set<String> owners = new HashSet<>();
         test.code()
                 .filter(methods::containsKey)
@@ -187,7 +179,12 @@ final class ChangeReach {
     }
 
     /** Whether a test ran a class file or library that cannot be compared, because the baseline lacks it. */
-    boolean ranUnknownCode(OwnGrowth test, SavedCode baseline) {
+    public boolean ranUnknownCode(OwnGrowth test, SavedCode baseline) {
         return test.code().anyMatch(method -> methods.containsKey(method) && !baseline.knows(method.className()));
+    }
+
+    /** The {@linkplain CodeChange#token tokens} of the methods that it calls and the types that it allocates. */
+    public List<String> callsOf(CodeChange caller) {
+        return methods.containsKey(caller.key()) ? methods.get(caller.key()).calls() : List.of();
     }
 }

@@ -4,7 +4,6 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
@@ -13,12 +12,10 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
-import dev.postage.report.verdict.Origin;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,31 +25,65 @@ import java.util.stream.Stream;
  * @param test one that {@linkplain JudgedTest#comparesOwnCost compares its own cost}
  * @param grown the limits on growth that it breaks
  */
-record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
+public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
 
-    static OwnGrowth of(JudgedTest test) {
+    public static OwnGrowth of(JudgedTest test) {
         return new OwnGrowth(test, test.grown());
     }
 
     /** Leaves out the rows whose own cost the baseline lacks. */
-    static List<OwnGrowth> ofCompared(List<JudgedTest> rows) {
+    public static List<OwnGrowth> ofCompared(List<JudgedTest> rows) {
         return rows.stream()
                 .filter(JudgedTest::comparesOwnCost)
                 .map(OwnGrowth::of)
                 .toList();
     }
 
-    MethodKey method() {
+    public MethodKey method() {
         return test.cost().method();
     }
 
-    /** Whether it is judged by the {@link RequestRules}. */
-    boolean isRequest() {
+    /** Whether it is judged as an endpoint, listener or job. */
+    public boolean isRequest() {
         return test.cost().row().isRequest() && !test.predatesHandedOver();
     }
 
+    /** Whether it is a request, and even the cheapest one breaks a limit. Neither timing nor further requests can cause that. */
+    public boolean cheapestGrew(LimitCheck check) {
+        MetricId metric = check.limit().measure().id();
+        long cheapest = test.entry(Phase.STEADY)
+                .flatMap(SavedSuite.Entry::request)
+                .map(request -> metric.of(request.cheapest()))
+                .orElse(0L);
+        Amount mean = check.before().orElseThrow();
+        long missing = test.runsBefore() - test.cost().allRuns().runs();
+        // if requests are missing, assume that they were the cheapest ones
+        long excess = missing > 0 ? Math.max(0, mean.difference() - mean.messages() * cheapest) / runs() : 0;
+        long jitter = usesSockets() ? metric.of(NoiseThresholds.SOCKET_JITTER) : 0;
+        return isRequest()
+                && (isWarm() || SuiteLimits.isOperation(metric))
+                && !Allowance.of((Bound.Growth) check.limit().bound(), new Amount(cheapest + excess, 1))
+                        .permits(new Amount(metric.of(test.cost().cheapest()) - jitter, 1));
+    }
+
+    /** Whether it got enough later requests for the cheapest one to have found the caches filled. */
+    public boolean isWarm() {
+        return runs() >= NoiseThresholds.MIN_WARM_REQUESTS
+                && test.compared().later().isPresent();
+    }
+
+    /** Whether a few rare events on its connections can cost as much as it has grown. */
+    public boolean mayBeTiming(MetricId metric) {
+        long events = usesSockets() ? 1 + runs() / NoiseThresholds.RARE_EVENT_DIVISOR : 0;
+        return growth(metric) * runs() <= events * (double) metric.of(NoiseThresholds.CONNECTION_EVENT);
+    }
+
+    private boolean usesSockets() {
+        return test.cost().allRuns().total().extra(MetricType.SOCKET_WRITES.key()) > 0;
+    }
+
     /** Whether it waited more often than in the baseline, and grew no more than that many more rounds of polling can explain. */
-    boolean polledLonger() {
+    public boolean polledLonger() {
         MetricId waits = MetricId.parse(MetricType.WAITS.key()).orElseThrow();
         return !grown.isEmpty()
                 && knows(waits)
@@ -61,30 +92,24 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
     }
 
     /** Whether its code is known and its arguments are the same, so that only a change of code should make it grow. */
-    boolean dependsOnCodeAlone() {
+    public boolean dependsOnCodeAlone() {
         return !now().uses().isEmpty() && now().arguments() == before().arguments();
     }
 
     /** If so, it has probably become the first test to use something. */
-    boolean hasMoreOneTimeWork() {
+    public boolean hasMoreOneTimeWork() {
         return oneTimeGrowth() > 0;
     }
 
     /** In instructions, over all its runs. */
-    long oneTimeGrowth() {
+    public long oneTimeGrowth() {
         return now().oneTime(test.compared().available(Phase.STEADY)).instructions()
                 - before().oneTime().instructions();
     }
 
     /** The methods and libraries that it ran. */
-    Stream<MethodKey> code() {
+    public Stream<MethodKey> code() {
         return now().uses().stream().map(TestDetails.Use::code);
-    }
-
-    /** What each of them cost in all its runs, without callees. */
-    Map<MethodKey, Counts> selfCosts() {
-        return now().uses().stream()
-                .collect(Collectors.toMap(TestDetails.Use::code, TestDetails.Use::cost, Counts::plus));
     }
 
     private TestDetails now() {
@@ -95,69 +120,59 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
         return test.entry(Phase.STEADY).flatMap(SavedSuite.Entry::details).orElseThrow();
     }
 
-    boolean breaks(MetricId metric) {
+    public boolean breaks(MetricId metric) {
         return grown.stream().anyMatch(check -> check.limit().measure().id().equals(metric));
     }
 
     /** Whether it makes more SQL statements, HTTP calls or the like. */
-    boolean breaksLimitOnOperations() {
+    public boolean breaksLimitOnOperations() {
         return grown.stream().map(check -> check.limit().measure().id()).anyMatch(SuiteLimits::isOperation);
     }
 
-    boolean breaksRepeatableMetric() {
+    public boolean breaksRepeatableMetric() {
         return grown.stream()
                 .map(check -> check.limit().measure().id())
                 .anyMatch(metric -> !metric.type().isBuiltIn() || SuiteLimits.isOperation(metric));
     }
 
-    /** Whether it breaks a limit on allocation, and only default limits on standard metrics, none of which has doubled. */
-    boolean allocatesSlightlyMore() {
-        return (breaks(Metric.BLOCKS) || breaks(Metric.BYTES))
-                && grown.stream()
-                        .map(LimitCheck::limit)
-                        .allMatch(limit -> limit.origin() instanceof Origin.BuiltIn
-                                && limit.measure().id() instanceof Metric)
-                && largestGrowth() < 2;
-    }
-
-    boolean grewAtAll() {
-        return !grown.isEmpty() || MetricId.standard().stream().anyMatch(metric -> growth(metric) > 0);
-    }
-
-    /** Whether it fell by more than one of its limits would let it grow. */
-    boolean fellBeyondLimits() {
-        return test.checks().stream()
-                .filter(check -> check.before().isPresent() && check.allowed().isPresent())
-                .anyMatch(check -> {
-                    Allowance allowed = check.allowed().orElseThrow();
-                    double before = value(check.before().orElseThrow());
-                    return before - value(check.actual())
-                            > Math.abs(allowed.total().doubleValue() / allowed.messages() - before);
-                });
-    }
-
     /** How many runs are compared. */
-    long runs() {
+    public long runs() {
         return test.compared().runs(Phase.STEADY).runs();
     }
 
     /** Whether the baseline has the metric for this test. */
-    boolean knows(MetricId metric) {
+    public boolean knows(MetricId metric) {
         return test.meanBefore(Measure.steady(metric)).isPresent();
     }
 
     /** Per run, in a metric that it {@link #knows}. */
-    double growth(MetricId metric) {
+    public double growth(MetricId metric) {
         return value(test.mean(Measure.steady(metric))) - meanBefore(metric);
     }
 
+    /** The own cost that all its runs had in the baseline, scaled to as many as it has now. */
+    Counts totalBefore() {
+        double factor = (double) test.cost().allRuns().runs() / test.runsBefore();
+        return Stream.concat(test.firstBefore().stream(), test.laterBefore().stream())
+                .map(SavedSuite.Entry::own)
+                .reduce(Counts.ZERO, Counts::plus)
+                .map(total -> Math.round(factor * total));
+    }
+
+    /** The growth of all the runs that one of its checks covers, since the baseline was last saved. */
+    double totalGrowth(LimitCheck check) {
+        Measure measure = check.limit().measure();
+        return (value(test.mean(measure)) - value(test.meanBefore(measure).orElseThrow()))
+                * test.compared().runs(measure.phase()).runs();
+    }
+
     /** As a share of the baseline's value plus one, because that may be zero. */
-    double relativeGrowth(MetricId metric) {
+    public double relativeGrowth(MetricId metric) {
         return growth(metric) / (1 + meanBefore(metric));
     }
 
     /** The same for the broken limit whose metric grew most. */
-    double largestGrowth() {
+    public double largestGrowth() {
         return grown.stream()
                 .mapToDouble(check ->
                         value(check.actual()) / (1 + value(check.before().orElseThrow())))
@@ -166,11 +181,18 @@ record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
     }
 
     /** Per run, in a metric that it {@link #knows}. */
-    double meanBefore(MetricId metric) {
+    public double meanBefore(MetricId metric) {
         return value(test.meanBefore(Measure.steady(metric)).orElseThrow());
     }
 
-    private static double value(Amount amount) {
+    /** How much a check with a baseline lets each run grow. */
+    public static double allowedGrowth(LimitCheck check) {
+        Allowance allowed = check.allowed().orElseThrow();
+        return Math.abs(allowed.total().doubleValue() / allowed.messages()
+                - value(check.before().orElseThrow()));
+    }
+
+    public static double value(Amount amount) {
         return (double) amount.difference() / amount.messages();
     }
 }

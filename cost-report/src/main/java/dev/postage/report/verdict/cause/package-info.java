@@ -1,5 +1,5 @@
 /**
- * Explains why the tests of a suite grew: groups them by the changed code that they ran, and waives the default limits of
- * those whose growth no change explains. It weighs evidence, so unlike {@code verdict} it uses floating point.
+ * Decides whether a change explains the growth of a suite's row, from what the changed methods cost in that row, and
+ * names the cause. It compares shares, so unlike {@code verdict} it uses floating point.
  */
 package dev.postage.report.verdict.cause;

@@ -1,2 +1,2 @@
-/** Checks the rows of a test suite against their limits and against a second run. */
+/** Checks the rows of a test suite against their limits, applies the gate, and plans the renewal of a baseline. */
 package dev.postage.report.verdict.suite;

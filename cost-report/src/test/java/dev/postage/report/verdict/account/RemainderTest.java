@@ -108,7 +108,7 @@ final class RemainderTest {
         String saved = Comparisons.save(folder, new Workload(USUAL), Optional.empty());
         Files.writeString(
                 folder.resolve("baselines/main.tests"),
-                saved.replace("version 7", "version 5").replaceFirst("outside .*\n", ""));
+                saved.replace("version 8", "version 5").replaceFirst("outside .*\n", ""));
 
         assertThat(Comparisons.text(Comparisons.check(folder, with(Place.REMAINDER, 75), EDITED)))
                 .contains("Shop.ship(Shop.java:4) on thread 'consumer'", "ran 0 of 1 changed method (exit code 0)");

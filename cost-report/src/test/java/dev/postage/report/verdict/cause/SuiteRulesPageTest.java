@@ -22,8 +22,7 @@ final class SuiteRulesPageTest {
         String text = Files.readString(PAGE);
         String expected = text.substring(0, text.indexOf(BEGIN))
                 + BEGIN
-                + table("Tests", TestRules.Rule.values(), rule -> rule.description)
-                + table("Endpoints, listeners and jobs", RequestRules.Rule.values(), rule -> rule.description)
+                + table("Rules", MeasuredRules.Rule.values(), rule -> rule.description)
                 + text.substring(text.indexOf(END));
         if (Boolean.getBoolean("golden.refresh")) {
             Files.writeString(PAGE, expected);

@@ -38,15 +38,8 @@ public final class ChangedMethodSections {
     /** What the rest of the report says about a method, by its name in a {@code Postage-Accept} line. */
     private final Map<String, Text> marks = new HashMap<>();
 
-    private final Set<String> grown;
-
     public ChangedMethodSections(ReportDocument report) {
         this.report = report;
-        grown = ChangedMethod.in(report).stream()
-                .filter(method ->
-                        !method.costs().isEmpty() && method.costs().get(0).percent() > 0)
-                .map(ChangedMethod::cause)
-                .collect(Collectors.toSet());
         report.suites().stream()
                 .flatMap(suite -> suite.notices().stream())
                 .map(TestSuite.Cause::code)
@@ -117,7 +110,7 @@ public final class ChangedMethodSections {
                                             .replaceFirst("^0$", ""))
                             .add(Cell.number(ChangedMethodWords.change(cost))
                                     .in(cost.percent() < 0 ? Tone.IMPROVED : Tone.PLAIN))
-                            .add(Cell.text(cost.moved() ? Text.of("moved") : mark(method))));
+                            .add(Cell.text(cost.moved() ? Text.of("moved") : mark(method, cost))));
         }
         return table.withoutEmptyColumns();
     }
@@ -128,10 +121,12 @@ public final class ChangedMethodSections {
     }
 
     private Text mark(ChangedMethod method) {
-        // overloads share a name, and one that has not grown is not what it stands for
-        if (method.costs().get(0).percent() <= 0
-                && grown.contains(method.cause())
-                && method.doubled().isEmpty()) {
+        return mark(method, method.costs().get(0));
+    }
+
+    /** A mark belongs to a name, which overloads share, and its row must show the growth. */
+    private Text mark(ChangedMethod method, ChangedMethod.Compared cost) {
+        if (!cost.hasGrown()) {
             return Text.EMPTY;
         }
         return marks.getOrDefault(method.cause(), method.doubled().isPresent() ? NOTICE : Text.EMPTY);

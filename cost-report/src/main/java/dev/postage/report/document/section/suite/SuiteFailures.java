@@ -25,10 +25,10 @@ import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.accept.AcceptLine;
-import dev.postage.report.verdict.accept.Acceptance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,13 +154,18 @@ public final class SuiteFailures {
                 Stream.concat(one.tests().stream(), other.tests().stream()).toList(),
                 one.alternatives().stream()
                         .filter(Set.copyOf(other.alternatives())::contains)
-                        .toList());
+                        .toList(),
+                one.indirect().flatMap(first -> other.indirect()));
     }
 
     private Content tables(ReportDocument report) {
         CauseFormatter formatter = new CauseFormatter(report.suites());
-        Set<String> toAccept = new Account(report)
-                .acceptances().stream().map(Acceptance::cause).collect(Collectors.toSet());
+        Set<String> contributors = report.suites().stream()
+                .flatMap(suite -> suite.tests().stream())
+                .flatMap(test -> test.contributors().stream())
+                .map(code -> AcceptLine.nameOf(code.className(), code.method()))
+                .collect(Collectors.toCollection(HashSet::new));
+        new Account(report).acceptances().forEach(acceptance -> contributors.add(acceptance.cause()));
         List<Cause> ranked = Block.Series.ranked(
                 causes.values(), cause -> SuiteTables.growth(explained.getOrDefault(cause.code(), List.of())));
         Content content = new Content()
@@ -171,9 +176,9 @@ public final class SuiteFailures {
                                 .gap()
                                 .add(new Block.Paragraph(Text.code(CauseFormatter.name(cause.code()))
                                         .then(formatter.afterName(cause) + ":")))
-                                .indented(alternatives(cause, toAccept, true))
+                                .indented(alternatives(cause, contributors, true))
                                 .labelled("", SuiteTables.checks(explained.getOrDefault(cause.code(), List.of())))
-                                .indented(alternatives(cause, toAccept, false)));
+                                .indented(alternatives(cause, contributors, false)));
         return unexplained.isEmpty()
                 ? content
                 : content.gap()
@@ -181,9 +186,9 @@ public final class SuiteFailures {
     }
 
     /** @param adding whether to list the other methods that visibly add work, or else all the remaining changes */
-    private static Content alternatives(Cause cause, Set<String> toAccept, boolean adding) {
+    private static Content alternatives(Cause cause, Set<String> contributors, boolean adding) {
         Map<String, List<String>> names = cause.alternatives().stream()
-                .filter(other -> addsWork(other, cause.code(), toAccept) == adding)
+                .filter(other -> addsWork(other, cause.code(), contributors) == adding)
                 .collect(Collectors.groupingBy(
                         other -> adding ? "Also adding work" : relation(other, cause.code()),
                         LinkedHashMap::new,
@@ -194,10 +199,10 @@ public final class SuiteFailures {
         return content;
     }
 
-    private static boolean addsWork(ChangedCode other, ChangedCode cause, Set<String> toAccept) {
+    private static boolean addsWork(ChangedCode other, ChangedCode cause, Set<String> contributors) {
         String name = AcceptLine.nameOf(other.className(), other.method());
         return other.method().isPresent()
-                && toAccept.contains(name)
+                && contributors.contains(name)
                 && !name.equals(AcceptLine.nameOf(cause.className(), cause.method()));
     }
 

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Phase;
@@ -7,6 +7,8 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.cause.ChangeReach;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import dev.postage.report.verdict.platform.PlatformRule;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,8 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.GrowthCause;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,11 +29,11 @@ final class ResourceBlame {
     Finding reconsider(OwnGrowth row, Finding finding) {
         boolean looksHarmless = !finding.suspects().isEmpty()
                 && finding.suspects().stream().noneMatch(change -> change.callsMore() || contributors.addsWork(change));
-        boolean onlyLink = evidence.changesReaching(row).isEmpty()
-                && !evidence.resourcesNamedBy(row).isEmpty();
+        boolean onlyLink = evidence.changes().reaching(row).isEmpty()
+                && !evidence.changes().resourcesNamedBy(row).isEmpty();
         return Finding.blameIf(
                         looksHarmless,
-                        () -> evidence.resourcesOf(row).stream()
+                        () -> evidence.changes().resourcesOf(row).stream()
                                 .filter(resource -> onlyLink || implicated.contains(resource))
                                 .toList())
                 .orElse(finding);
@@ -43,7 +44,7 @@ final class ResourceBlame {
         return new GrowthCause(
                 cause.change(),
                 cause.tests(),
-                Stream.concat(cause.alternatives().stream(), evidence.changedResources().stream())
+                Stream.concat(cause.alternatives().stream(), evidence.changes().changedResources().stream())
                         .filter(change -> !change.equals(cause.change()))
                         .distinct()
                         .toList());

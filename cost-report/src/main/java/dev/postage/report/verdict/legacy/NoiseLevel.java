@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.INHERITED_WORK_FACTOR;
@@ -11,9 +11,12 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +111,7 @@ final class NoiseLevel {
     /** A test cannot inherit more of a method's work than all tests together used to do. */
     private boolean doesNewWork(OwnGrowth test, MetricId metric) {
         return test.relativeGrowth(metric) >= LARGE_GROWTH_FACTOR
-                && test.selfCosts().entrySet().stream().anyMatch(method -> {
+                && selfCosts(test).entrySet().stream().anyMatch(method -> {
                     double before = metric.of(code.costOf(method.getKey()));
                     // a method that no test ran may have run during set-up
                     return before > 0
@@ -152,5 +155,11 @@ final class NoiseLevel {
                         .reduce(Double.NEGATIVE_INFINITY, Math::max),
                 ofAbsent,
                 clear);
+    }
+
+    /** What each method and library cost in all runs of a test, without callees. */
+    private static Map<MethodKey, Counts> selfCosts(OwnGrowth test) {
+        return test.test().cost().details().orElseThrow().uses().stream()
+                .collect(Collectors.toMap(TestDetails.Use::code, TestDetails.Use::cost, Counts::plus));
     }
 }

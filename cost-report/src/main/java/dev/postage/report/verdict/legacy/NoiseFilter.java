@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import static dev.postage.report.runs.NoiseThresholds.CHANCE_GROWTH_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
@@ -6,6 +6,7 @@ import static dev.postage.report.runs.NoiseThresholds.SIGNIFICANCE_PERCENT;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -86,7 +87,7 @@ final class NoiseFilter {
     }
 
     private static int beyondLimits(OwnGrowth test) {
-        return !test.grown().isEmpty() ? 1 : test.fellBeyondLimits() ? -1 : 0;
+        return !test.grown().isEmpty() ? 1 : fellBeyondLimits(test) ? -1 : 0;
     }
 
     private static int slightly(OwnGrowth test) {
@@ -103,5 +104,13 @@ final class NoiseFilter {
      */
     static boolean isSignificant(int grown, int tests, double rate) {
         return BinomialDistribution.of(tests, rate).survivalProbability(grown - 1) < SIGNIFICANCE_PERCENT / 100.0;
+    }
+
+    /** Whether it fell by more than one of its limits would let it grow. */
+    private static boolean fellBeyondLimits(OwnGrowth test) {
+        return test.test().checks().stream()
+                .filter(check -> check.before().isPresent() && check.allowed().isPresent())
+                .anyMatch(check -> OwnGrowth.value(check.before().orElseThrow()) - OwnGrowth.value(check.actual())
+                        > OwnGrowth.allowedGrowth(check));
     }
 }

@@ -1,8 +1,11 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.cause.ChangeReach;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -42,7 +45,7 @@ final class Lead {
         this.reach = reach;
         this.order = order;
         this.steadyTests =
-                suspect.tests().stream().filter(row -> !row.grewAtAll()).count();
+                suspect.tests().stream().filter(row -> !grewAtAll(row)).count();
     }
 
     CodeChange change() {
@@ -134,5 +137,9 @@ final class Lead {
     /** Of two similar suspects, prefers the one that ran more: by 3 % for each factor of ten. */
     private double activity() {
         return 1 + 0.03 * Math.log10(1.0 + selfCost.instructions());
+    }
+
+    private static boolean grewAtAll(OwnGrowth row) {
+        return !row.grown().isEmpty() || MetricId.standard().stream().anyMatch(metric -> row.growth(metric) > 0);
     }
 }

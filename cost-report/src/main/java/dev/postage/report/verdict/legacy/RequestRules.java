@@ -1,11 +1,13 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
-import static dev.postage.report.verdict.cause.Finding.blameIf;
-import static dev.postage.report.verdict.cause.Finding.waiveIf;
+import static dev.postage.report.verdict.legacy.Finding.blameIf;
+import static dev.postage.report.verdict.legacy.Finding.waiveIf;
 
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.cause.GrowthSize;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,18 +42,18 @@ final class RequestRules {
     /** The first rule that applies decides. Without known code, only the noise can excuse growth. */
     Finding judge(OwnGrowth row) {
         Waiver doubt = noise.hasSameRequests(row) ? Waiver.UNCONFIRMED : Waiver.OTHER_REQUESTS;
-        if (!evidence.hasKnownCode(row)) {
+        if (!evidence.changes().hasKnownCode(row)) {
             return grewClearly(row) ? Finding.CAUSE_UNKNOWN : Finding.waived(doubt);
         }
         return Stream.of(Rule.values())
                 .flatMap(rule -> apply(rule, row).stream())
                 .findFirst()
-                .orElseGet(() -> Finding.waived(evidence.excuse(row).orElse(doubt)));
+                .orElseGet(() -> Finding.waived(evidence.changes().excuse(row).orElse(doubt)));
     }
 
     private Optional<Finding> apply(Rule rule, OwnGrowth row) {
         return switch (rule) {
-            case EDITED -> waiveIf(evidence.isEdited(row), Waiver.OTHER_TEST);
+            case EDITED -> waiveIf(evidence.changes().isEdited(row), Waiver.OTHER_TEST);
             case CONFIRMED_CHANGE -> blameIf(true, () -> confirmedChanges(row));
             case CHANGED_DECLARATION ->
                 blameIf(grewClearly(row), () -> evidence.reach().declarationsUsedBy(row));
@@ -60,12 +62,12 @@ final class RequestRules {
                 blameIf(
                         grewStrikingly(row)
                                 || (size == GrowthSize.LARGE && size.isRepeatableIn(row) && grewClearly(row)),
-                        () -> evidence.resourcesOf(row));
+                        () -> evidence.changes().resourcesOf(row));
         };
     }
 
     private List<CodeChange> confirmedChanges(OwnGrowth row) {
-        return evidence.changesReaching(row).stream()
+        return evidence.changes().reaching(row).stream()
                 .filter(change -> noise.confirms(row, isHeavier(change, row)))
                 .toList();
     }

@@ -1,15 +1,21 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.LARGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.UNLINKED_GROWTH_FACTOR;
-import static dev.postage.report.verdict.cause.Finding.blameIf;
-import static dev.postage.report.verdict.cause.Finding.waiveIf;
+import static dev.postage.report.verdict.legacy.Finding.blameIf;
+import static dev.postage.report.verdict.legacy.Finding.waiveIf;
 
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.cause.ChangeReach;
+import dev.postage.report.verdict.cause.GrowthSize;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +76,7 @@ final class TestRules {
         this.suspects = suspectsOf(witnesses);
         this.statistics = new NoiseFilter(
                 witnesses.stream()
-                        .filter(test -> evidence.changesReaching(test).isEmpty())
+                        .filter(test -> evidence.changes().reaching(test).isEmpty())
                         .toList(),
                 evidence.isWholeSuite());
         this.confirmed = confirmedSuspects();
@@ -81,20 +87,22 @@ final class TestRules {
         return Stream.of(Rule.values())
                 .flatMap(rule -> apply(rule, test).stream())
                 .findFirst()
-                .orElseGet(() -> Finding.waived(evidence.excuse(test).orElse(Waiver.UNCONFIRMED)));
+                .orElseGet(() -> Finding.waived(evidence.changes().excuse(test).orElse(Waiver.UNCONFIRMED)));
     }
 
     private Optional<Finding> apply(Rule rule, OwnGrowth test) {
-        Supplier<Collection<CodeChange>> ran = () -> evidence.changesReaching(test);
+        Supplier<Collection<CodeChange>> ran = () -> evidence.changes().reaching(test);
         return switch (rule) {
-            case REPAIRED -> waiveIf(evidence.isRepaired(test), Waiver.REPAIRED);
-            case CHANGED_DATA -> waiveIf(evidence.hasOtherData(test), Waiver.OTHER_DATA);
-            case UNKNOWN_CODE -> Optional.of(Finding.CAUSE_UNKNOWN).filter(any -> !evidence.hasKnownCode(test));
+            case REPAIRED -> waiveIf(evidence.changes().isRepaired(test), Waiver.REPAIRED);
+            case CHANGED_DATA -> waiveIf(evidence.changes().hasOtherData(test), Waiver.OTHER_DATA);
+            case UNKNOWN_CODE ->
+                Optional.of(Finding.CAUSE_UNKNOWN)
+                        .filter(any -> !evidence.changes().hasKnownCode(test));
             case POLLING -> waiveIf(onlyPolledLonger(test), Waiver.POLLING);
             case OUTGREW_EDIT -> blameIf(outgrewItsEdit(test), ran);
             case OUTGREW_EDIT_LEGACY ->
                 blameIf(outgrewItsEditInOldBaseline(test), () -> reach.declarationsUsedBy(test));
-            case EDITED -> waiveIf(evidence.isEdited(test), Waiver.OTHER_TEST);
+            case EDITED -> waiveIf(evidence.changes().isEdited(test), Waiver.OTHER_TEST);
             case STRAY_OBJECTS -> waiveIf(allocatesMoreByChance(test), Waiver.UNEXPLAINED);
             case CONFIRMED_CHANGE -> blameIf(ran.get().stream().anyMatch(confirmed::contains), ran);
             case NEW_WORK -> blameIf(gainedWorkThatNoTestLost(test), ran);
@@ -103,7 +111,8 @@ final class TestRules {
             case CHANGED_DECLARATION -> blameIf(grewReliably(test, 0), () -> reach.declarationsUsedBy(test));
             case INDIRECT_CHANGE -> blameIf(grewReliably(test, UNLINKED_GROWTH_FACTOR), reach::indirect);
             case SHARED_STATE -> blameIf(grewReliably(test, LARGE_GROWTH_FACTOR), () -> reach.stateReadBy(test));
-            case CHANGED_RESOURCE -> blameIf(grewEnoughForResource(test), () -> evidence.resourcesOf(test));
+            case CHANGED_RESOURCE ->
+                blameIf(grewEnoughForResource(test), () -> evidence.changes().resourcesOf(test));
         };
     }
 
@@ -113,13 +122,13 @@ final class TestRules {
 
     private boolean waitsInUnchangedCode(OwnGrowth test) {
         return size == GrowthSize.LARGE
-                && !evidence.callsMore(test)
-                && evidence.changesReaching(test).stream().noneMatch(change -> reach.maySleep(change, test));
+                && !evidence.changes().callsMore(test)
+                && evidence.changes().reaching(test).stream().noneMatch(change -> reach.maySleep(change, test));
     }
 
     /** An edited test may well do several times as much on purpose, but hardly a hundred times. */
     private boolean outgrewItsEdit(OwnGrowth test) {
-        return evidence.isEdited(test) && evidence.noise().isFarExceededBy(test, HUGE_GROWTH_FACTOR);
+        return evidence.changes().isEdited(test) && evidence.noise().isFarExceededBy(test, HUGE_GROWTH_FACTOR);
     }
 
     /** An old baseline keeps its verdict. With a newer one, the test is reported as not checked. */
@@ -132,22 +141,24 @@ final class TestRules {
         Map<CodeChange, Counts> selfCosts = reach.of(test.test().cost());
         return size == GrowthSize.SMALL
                 && evidence.baseline().format().waivesStrayObjects()
-                && test.allocatesSlightlyMore()
+                && allocatesSlightlyMore(test)
                 && !selfCosts.isEmpty()
                 && selfCosts.keySet().stream()
-                        .allMatch(change -> reach.callsNothing(change)
-                                && !suspects.get(change).showsIn(test, selfCosts.get(change)));
+                        .allMatch(change ->
+                                callsNothing(change) && !suspects.get(change).showsIn(test, selfCosts.get(change)));
     }
 
     private boolean gainedWorkThatNoTestLost(OwnGrowth test) {
-        return size == GrowthSize.LARGE && !evidence.noise().mayHaveInherited(test, evidence.callsMore(test));
+        return size == GrowthSize.LARGE
+                && !evidence.noise().mayHaveInherited(test, evidence.changes().callsMore(test));
     }
 
     /** A large suite often has a test with an erratic cost, and most commits change some declaration or set-up code. */
     private boolean isLoneOutlier(OwnGrowth test) {
         return evidence.baseline().format().waivesOutliers()
-                && !(reach.indirect().isEmpty() && evidence.changedResources().isEmpty())
-                && evidence.resourcesNamedBy(test).isEmpty()
+                && !(reach.indirect().isEmpty()
+                        && evidence.changes().changedResources().isEmpty())
+                && evidence.changes().resourcesNamedBy(test).isEmpty()
                 && statistics.isLoneOutlier(test)
                 && !test.breaksLimitOnOperations()
                 && test.largestGrowth() < LARGE_GROWTH_FACTOR;
@@ -168,14 +179,17 @@ final class TestRules {
 
     /** Whether only the main code and chance can have moved this row's cost. */
     private boolean isWitness(OwnGrowth row) {
-        return !row.isRequest() && evidence.hasKnownCode(row) && !evidence.isEdited(row) && !onlyPolledLonger(row);
+        return !row.isRequest()
+                && evidence.changes().hasKnownCode(row)
+                && !evidence.changes().isEdited(row)
+                && !onlyPolledLonger(row);
     }
 
     private Map<CodeChange, Suspect> suspectsOf(List<OwnGrowth> witnesses) {
         Function<CodeChange, Suspect> suspect = evidence.suspectsAmong(witnesses);
         return witnesses.stream()
                 .filter(test -> !test.grown().isEmpty())
-                .flatMap(test -> evidence.changesReaching(test).stream())
+                .flatMap(test -> evidence.changes().reaching(test).stream())
                 .distinct()
                 .collect(Collectors.toUnmodifiableMap(change -> change, suspect));
     }
@@ -185,5 +199,22 @@ final class TestRules {
                 .filter(suspect -> suspect.isEvident() || (size == GrowthSize.SMALL && statistics.confirms(suspect)))
                 .map(Suspect::change)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Whether it breaks a limit on allocation, and only default limits on standard metrics, none of which has doubled. */
+    private static boolean allocatesSlightlyMore(OwnGrowth test) {
+        return (test.breaks(Metric.BLOCKS) || test.breaks(Metric.BYTES))
+                && test.grown().stream()
+                        .map(LimitCheck::limit)
+                        .allMatch(limit -> limit.origin() instanceof Origin.BuiltIn
+                                && limit.measure().id() instanceof Metric)
+                && test.largestGrowth() < 2;
+    }
+
+    /** Whether it is an edited method without any call or allocation, which can affect other code only through values. */
+    private boolean callsNothing(CodeChange change) {
+        return change.kind() == CodeChange.Kind.CHANGED
+                && !reach.isDeclarative(change)
+                && reach.callsOf(change).isEmpty();
     }
 }

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
@@ -14,6 +14,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.cause.ChangeReach;
 import dev.postage.report.verdict.platform.PlatformEffect;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +40,8 @@ final class SuiteOnPlatform {
         SuiteCost suite = checked.cost();
         this.checked = checked;
         this.platforms = platforms;
-        this.reach =
-                new ChangeReach(CodeDiff.between(baseline.code(), suite.code()), suite.code(), suite.methodCosts());
+        this.reach = new ChangeReach(
+                CodeDiff.between(baseline.code(), suite.code()), suite.code(), suite.methodCosts(), false);
     }
 
     /** Empty unless a row is compared with an entry from another platform. */

@@ -1,10 +1,11 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.JarFamily;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.GrowthCause;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,30 +1,27 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.cause.ChangeReach;
+import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.cause.SuiteChanges;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What is known about a run, whichever limits apply: which code has changed, which rows ran it, and how noisy the run was. */
+/** What is known about a run, whichever limits apply: what the changed code costs, and how noisy the run was. */
 final class Evidence {
     private final SavedSuite baseline;
-    private final SuiteCost now;
+    private final SuiteChanges changes;
     private final ChangeReach reach;
     private final NoiseLevel noise;
     private final boolean wholeSuite;
@@ -35,17 +32,11 @@ final class Evidence {
     /** The same for the methods of each class. */
     private final Map<String, Counts> classCosts = new HashMap<>();
 
-    /** The changed resources, each with the classes that name it. */
-    private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
-
-    Evidence(SavedSuite baseline, JudgedSuite suite) {
+    Evidence(SuiteChanges changes, JudgedSuite suite) {
         List<JudgedTest> rows = suite.tests();
-        this.baseline = baseline;
-        this.now = suite.cost();
-        this.reach = new ChangeReach(
-                CodeDiff.between(baseline.code(), now.code()),
-                now.code(),
-                SuiteCost.methodCosts(withoutNewEndpoints(rows)));
+        this.baseline = changes.baseline();
+        this.changes = changes;
+        this.reach = changes.reach();
         this.noise = new NoiseLevel(baseline, rows);
         this.wholeSuite = baseline.tests()
                 == rows.stream().filter(row -> row.firstBefore().isPresent()).count();
@@ -53,25 +44,17 @@ final class Evidence {
         SuiteCost.methodCosts(compared.stream().map(row -> row.test().cost()).toList())
                 .forEach((method, cost) -> classCosts.merge(method.className(), cost, Counts::plus));
         this.selfCosts = compared.stream()
-                .filter(row -> hasKnownCode(row) && !row.test().cost().isHandler())
+                .filter(row -> changes.hasKnownCode(row) && !row.test().cost().isHandler())
                 .flatMap(row -> reach.of(row.test().cost()).entrySet().stream())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, Counts::plus));
-        baseline.changedResources(now)
-                .forEach(change -> resources.put(
-                        change, now.code().files().classesNaming(change.key().className())));
-    }
-
-    /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */
-    private static List<TestCost> withoutNewEndpoints(List<JudgedTest> rows) {
-        return rows.stream()
-                .filter(row ->
-                        row.runsBefore() > 0 || !row.cost().method().className().isEmpty())
-                .map(JudgedTest::cost)
-                .toList();
     }
 
     SavedSuite baseline() {
         return baseline;
+    }
+
+    SuiteChanges changes() {
+        return changes;
     }
 
     ChangeReach reach() {
@@ -87,32 +70,6 @@ final class Evidence {
         return wholeSuite;
     }
 
-    /** Whether the row's code can be compared with the baseline's, and its arguments are the same. */
-    boolean hasKnownCode(OwnGrowth row) {
-        return !baseline.code().classes().isEmpty() && row.dependsOnCodeAlone();
-    }
-
-    /** The changes that the row ran, or that prepare a class which it uses. */
-    Set<CodeChange> changesReaching(OwnGrowth row) {
-        return reach.of(row.test().cost()).keySet();
-    }
-
-    /** The changed resources that the row's classes name, or else all, since a framework reads them for every row. */
-    List<CodeChange> resourcesOf(OwnGrowth row) {
-        List<CodeChange> named = resourcesNamedBy(row);
-        return named.isEmpty() ? changedResources() : named;
-    }
-
-    List<CodeChange> resourcesNamedBy(OwnGrowth row) {
-        return resources.keySet().stream()
-                .filter(change -> row.code().map(MethodKey::className).anyMatch(resources.get(change)::contains))
-                .toList();
-    }
-
-    List<CodeChange> changedResources() {
-        return List.copyOf(resources.keySet());
-    }
-
     /** How many more instructions a library runs in all rows; empty if the baseline cannot tell. */
     Optional<Long> growthOfLibrary(CodeChange jar) {
         return Optional.of(baseline.code().costOf(jar.key()).instructions())
@@ -120,36 +77,10 @@ final class Evidence {
                 .map(before -> selfCosts.getOrDefault(jar, Counts.ZERO).instructions() - before);
     }
 
-    /** Whether any of those changes has a new call or allocation. */
-    boolean callsMore(OwnGrowth row) {
-        return changesReaching(row).stream().anyMatch(CodeChange::callsMore);
-    }
-
-    /** Whether any of them is in the test code, or the row's data has changed. */
-    boolean isEdited(OwnGrowth row) {
-        return changesReaching(row).stream().anyMatch(CodeChange::ofTests) || hasOtherData(row);
-    }
-
-    boolean isRepaired(OwnGrowth row) {
-        return baseline.isRepaired(row.test().cost());
-    }
-
-    boolean hasOtherData(OwnGrowth row) {
-        return baseline.hasOtherData(row.test().cost(), now);
-    }
-
-    /** Why the row's growth says nothing about the changed code; empty if it is unedited and ran such code. */
-    Optional<Waiver> excuse(OwnGrowth row) {
-        if (changesReaching(row).isEmpty()) {
-            return Optional.of(reach.ranUnknownCode(row, baseline.code()) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
-        }
-        return isEdited(row) ? Optional.of(Waiver.OTHER_TEST) : Optional.empty();
-    }
-
     /** What speaks against each change, judging by those of these rows that it reaches. */
     Function<CodeChange, Suspect> suspectsAmong(List<OwnGrowth> rows) {
         Map<CodeChange, List<OwnGrowth>> reached = new HashMap<>();
-        rows.forEach(row -> changesReaching(row)
+        rows.forEach(row -> changes.reaching(row)
                 .forEach(change -> reached.computeIfAbsent(change, any -> new ArrayList<>())
                         .add(row)));
         return change -> suspect(change, reached.getOrDefault(change, List.of()));

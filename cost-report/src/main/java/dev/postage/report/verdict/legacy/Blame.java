@@ -1,8 +1,10 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
+import dev.postage.report.verdict.cause.ChangeReach;
+import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Metric;
@@ -12,10 +12,18 @@ import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
-import dev.postage.report.verdict.suite.Rerun;
+import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.cause.CauseFinder;
+import dev.postage.report.verdict.cause.GrowthSize;
+import dev.postage.report.verdict.cause.MeasuredRules;
+import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.cause.Rerun;
+import dev.postage.report.verdict.cause.SuiteChanges;
+import dev.postage.report.verdict.legacy.LegacyRules;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -24,11 +32,12 @@ import java.util.stream.Stream;
 
 /**
  * Decides which growth fails a suite, and which only gets a notice. Each row has strict and wide limits, and
- * {@link TestRules} or {@link RequestRules} say whether growth beyond each of them counts.
+ * a {@link CauseFinder} says whether growth beyond each of them counts.
  *
  * @param strict whether all growth that changed code explains fails
+ * @param base empty for a saved baseline
  */
-public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
+public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Optional<BaseCommit> base) {
     /** The least growth in objects that gets a notice. */
     private static final int NOTABLE_PERCENT = 1;
 
@@ -43,17 +52,20 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
     }
 
     private JudgedSuite judge(JudgedSuite checked) {
-        Evidence evidence = new Evidence(baseline, checked);
-        JudgedSuite marked = checked.map(
-                row -> row.comparesOwnCost() && evidence.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
+        SuiteChanges changes = new SuiteChanges(baseline, checked);
+        JudgedSuite marked =
+                checked.map(row -> row.comparesOwnCost() && changes.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
+        CauseFinder rules = baseline.format().judgedByMethods()
+                ? new MeasuredRules(changes, marked, base, rerun, strict)
+                : new LegacyRules(changes, checked);
         JudgedSuite notable = strict ? marked : marked.map(GateRule::withoutTrifles);
-        JudgedSuite small = CauseFinder.explain(notable.map(rerun::clear), evidence, GrowthSize.SMALL);
+        JudgedSuite small = rules.explain(notable.map(rerun::clear), GrowthSize.SMALL);
         if (strict && !baseline.format().hasWideLimits()) {
             return small;
         }
         JudgedSuite widened =
-                marked.map(row -> WideLimits.check(row, checked.cost().metrics()));
-        JudgedSuite large = CauseFinder.explain(widened.map(rerun::clear), evidence, GrowthSize.LARGE);
+                marked.map(row -> WideLimits.check(row, checked.cost().metrics(), baseline.format()));
+        JudgedSuite large = rules.explain(widened.map(rerun::clear), GrowthSize.LARGE);
         return strict ? failOnBoth(large, small) : failOnLarge(large, small);
     }
 
@@ -75,7 +87,9 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
         List<JudgedTest> rows = rowByRow(
                 large,
                 small,
-                (wide, narrow) -> fails(wide) ? wide : WideLimits.withSmallGrowth(wide, narrow.waived(Waiver.SMALL)));
+                (wide, narrow) -> fails(wide) || wide.isUnsettled()
+                        ? wide
+                        : WideLimits.withSmallGrowth(wide, narrow.waived(Waiver.SMALL)));
         List<GrowthCause> notices =
                 without(small.causes(), large.tests().stream().filter(GateRule::fails));
         return large.explained(rows, large.causes(), notices);
@@ -108,7 +122,8 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
                         cause.tests().stream()
                                 .filter(test -> !listed.contains(test.cost().method()))
                                 .toList(),
-                        cause.alternatives()))
+                        cause.alternatives(),
+                        cause.unmeasured()))
                 .filter(cause -> !cause.tests().isEmpty())
                 .toList();
     }
@@ -126,6 +141,8 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun) {
                 Stream.concat(one.tests().stream(), other.tests().stream()).toList(),
                 one.alternatives().stream()
                         .filter(Set.copyOf(other.alternatives())::contains)
-                        .toList());
+                        .toList(),
+                Stream.concat(one.unmeasured().stream(), other.unmeasured().stream())
+                        .collect(Collectors.toSet()));
     }
 }

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Renewal;
@@ -25,6 +25,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Origin;
+import dev.postage.report.verdict.cause.ChangeReach;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,7 @@ public final class RenewalPlanner {
         this.strict = baseline.strict();
         this.changes = CodeDiff.between(
                 baseline.isMostlyIn(suite) ? baseline.code().withoutProvisional() : baseline.code(), suite.code());
-        this.reach = new ChangeReach(changes, suite.code(), suite.methodCosts());
+        this.reach = new ChangeReach(changes, suite.code(), suite.methodCosts(), false);
         this.failed = names(judged.tests().stream()
                 .filter(test -> test.grown().stream()
                         .anyMatch(check ->
@@ -118,6 +119,9 @@ public final class RenewalPlanner {
             return Action.REWRITE;
         }
         SavedSuite.Entry written = entry.get();
+        if ((isAffected(test) || hasOtherResources) && hasOtherOperations(test)) {
+            return Action.REWRITE;
+        }
         if (isAffected(test)) {
             return ofAffected(written, test);
         }
@@ -126,6 +130,17 @@ public final class RenewalPlanner {
                 && !moved(written, test, SuiteLimits.failing(test, suite.metrics()))
                         .isEmpty();
         return movedByResource || isOutdated(test) ? Action.REWRITE : Action.KEEP;
+    }
+
+    /** A single query counts in any run, so one that has gone must not be able to come back unnoticed. */
+    private boolean hasOtherOperations(TestCost test) {
+        Counts growth = Stream.of(Phase.COLD, Phase.STEADY)
+                .flatMap(phase -> baseline.findAsWritten(test, phase).stream())
+                .map(SavedSuite.Entry::own)
+                .reduce(test.ownInAllRuns(), Counts::minus);
+        return test.row().kind() != RowKind.JOB
+                && suite.metrics().stream()
+                        .anyMatch(metric -> SuiteLimits.isOperation(metric) && metric.of(growth) != 0);
     }
 
     /** Whether the entry was measured in the same way, and for the same runs. */

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import static dev.postage.report.runs.NoiseThresholds.CHANCE_GROWTH_PERCENT;
 import static org.assertj.core.api.Assertions.assertThat;

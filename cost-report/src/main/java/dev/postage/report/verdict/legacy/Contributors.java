@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.legacy;
 
 import dev.postage.report.cost.code.CodeChange;
 import java.util.HashMap;

@@ -1,0 +1,174 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.cost.suite.RowKind;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.cause.Rerun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Counts the rows that are about to fail once more, at both commits. It tries the cheapest run that can settle them
+ * first.
+ *
+ * @param first the working tree's first run
+ * @param notes receives a sentence if some rows could not be counted again
+ */
+public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, MovedTests moved, List<String> notes) {
+    /** A test that both build tools can select by its name. */
+    private static final Pattern SELECTABLE = Pattern.compile("([\\w.$]+)\\.([\\w ]+)");
+
+    private static final int MAX_NAMED = 3;
+
+    /** Which tests run again. */
+    private enum Scope {
+        /** Those of the suspects' classes. That can confirm growth but not clear it, since other tests may prepare it. */
+        CLASSES,
+        /** Those that both commits have, so that adding, editing or deleting a test moves no work to another. */
+        SHARED_TESTS,
+        ALL_TESTS
+    }
+
+    /** The second run of each module that has suspects. */
+    Map<String, Rerun> suspectsOf(Map<String, JudgedSuite> verdicts, Path scratch) throws InterruptedException {
+        Map<String, JudgedSuite> open = new LinkedHashMap<>(verdicts);
+        open.values().removeIf(verdict -> verdict.suspects().isEmpty());
+        Map<String, Rerun> reruns = new HashMap<>();
+        open.keySet().forEach(module -> reruns.put(module, Rerun.ofBoth(Optional.empty(), Optional.empty())));
+        String reason = "";
+        for (Scope scope : Scope.values()) {
+            Map<String, JudgedSuite> due = new LinkedHashMap<>(open);
+            due.values().removeIf(verdict -> !suits(scope, verdict));
+            try {
+                count(scope, due, scratch).forEach((module, rerun) -> {
+                    List<JudgedTest> suspects = due.get(module).suspects();
+                    if (scope != Scope.CLASSES || rerun.confirms(suspects)) {
+                        reruns.put(module, rerun);
+                        if (suspects.stream().allMatch(rerun::covers)) {
+                            open.remove(module);
+                        }
+                    }
+                });
+            } catch (LaunchException | IOException e) {
+                reason = " The reason: " + e.getMessage().replace('\n', ' ');
+            }
+        }
+        addNote(open, reruns, reason);
+        return reruns;
+    }
+
+    /** Growth outside the changed code is more often chance, and two ways to confirm it would double its odds. */
+    private static boolean suits(Scope scope, JudgedSuite verdict) {
+        return switch (scope) {
+            case CLASSES ->
+                verdict.suspects().stream().allMatch(row -> row.cost().row().kind() == RowKind.TEST)
+                        && verdict.causes().stream()
+                                .allMatch(cause -> cause.unmeasured().isEmpty());
+            case SHARED_TESTS -> unshared(verdict).findAny().isPresent();
+            case ALL_TESTS -> true;
+        };
+    }
+
+    /** The tests that are new, edited or gone, as {@code package.Class#method}. */
+    private static Stream<String> unshared(JudgedSuite verdict) {
+        Set<String> suspects = verdict.suspects().stream().map(Recount::nameOf).collect(Collectors.toSet());
+        Stream<String> different = verdict.tests().stream()
+                .filter(row -> row.cost().row().kind() == RowKind.TEST && (row.runsBefore() == 0 || row.edited()))
+                .map(Recount::nameOf);
+        return Stream.concat(different, verdict.account().absent().stream())
+                .filter(name -> !suspects.contains(name))
+                .map(SELECTABLE::matcher)
+                .filter(Matcher::matches)
+                .map(name -> name.group(1) + "#" + name.group(2));
+    }
+
+    private Map<String, Rerun> count(Scope scope, Map<String, JudgedSuite> verdicts, Path scratch)
+            throws LaunchException, IOException, InterruptedException {
+        Map<String, Rerun> reruns = new HashMap<>();
+        if (verdicts.isEmpty()) {
+            return reruns;
+        }
+        Set<String> classes = classes(scope, verdicts);
+        List<String> excluded = scope == Scope.ALL_TESTS
+                ? List.of()
+                : verdicts.values().stream().flatMap(Recount::unshared).toList();
+        boolean slow = !first.recounted().isEmpty();
+        Map<String, SuiteCost> later = now.recount(verdicts.keySet(), classes, excluded, slow);
+        Map<String, SuiteCost> earlier =
+                base.recount(verdicts.keySet().stream().map(moved::origin).toList(), classes, excluded, slow);
+        for (String module : verdicts.keySet()) {
+            if (later.containsKey(module) && earlier.containsKey(moved.origin(module))) {
+                reruns.put(
+                        module,
+                        rerun(verdicts.get(module), earlier.get(moved.origin(module)), later.get(module), scratch));
+            }
+        }
+        return reruns;
+    }
+
+    /** Surefire can only leave out a test if it is given the classes. */
+    private Set<String> classes(Scope scope, Map<String, JudgedSuite> verdicts) {
+        return ReportedTest.classesOf(
+                switch (scope) {
+                    case CLASSES ->
+                        verdicts.values().stream()
+                                .flatMap(verdict -> verdict.suspects().stream())
+                                .map(row ->
+                                        new ReportedTest("", row.cost().method().className(), ""))
+                                .toList();
+                    case SHARED_TESTS ->
+                        Stream.concat(first.outcomes().passed().stream(), first.unfinished().stream())
+                                .toList();
+                    case ALL_TESTS -> List.<ReportedTest>of();
+                });
+    }
+
+    /** It has only the suspects, so that no other row's verdict depends on whether they ran again. */
+    private static Rerun rerun(JudgedSuite verdict, SuiteCost earlier, SuiteCost later, Path scratch)
+            throws IOException {
+        Optional<String> name = Optional.of("base");
+        SuiteGate gate =
+                new SuiteGate(Files.createTempDirectory(scratch, "suite"), List.of(), name, name, Optional.empty());
+        gate.save(earlier);
+        Set<MethodKey> suspects =
+                verdict.suspects().stream().map(row -> row.cost().method()).collect(Collectors.toSet());
+        return Rerun.ofBoth(
+                Optional.of(later.withTests(later.tests().stream()
+                        .filter(row -> suspects.contains(row.method()))
+                        .toList())),
+                gate.baselineFor(verdict.cost()));
+    }
+
+    private void addNote(Map<String, JudgedSuite> open, Map<String, Rerun> reruns, String reason) {
+        List<String> names = open.keySet().stream()
+                .flatMap(module -> open.get(module).suspects().stream()
+                        .filter(row -> !reruns.get(module).covers(row)))
+                .map(Recount::nameOf)
+                .toList();
+        if (!names.isEmpty()) {
+            notes.add("Could not be counted again at both commits, so chance was not ruled out: "
+                    + PlainText.abridged(names, "; ", MAX_NAMED, "test") + "." + reason);
+        }
+    }
+
+    private static String nameOf(JudgedTest row) {
+        return TestCost.nameOf(row.cost().method());
+    }
+}

@@ -1,0 +1,48 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a comparison of two commits knows about the earlier one, beyond what a saved baseline holds.
+ *
+ * @param rows by the name and descriptor of a row: given a number of runs, the {@linkplain MethodCost#basis cost} that
+ *     each method and library had in them, under today's {@linkplain #keyOf keys}
+ * @param unfinishedThen whether a row was counted only up to a failure at that commit
+ * @param unfinished whether the counts of a row are incomplete at either commit
+ */
+public record BaseCommit(
+        String name,
+        Map<String, LongFunction<Map<MethodKey, Counts>>> rows,
+        Predicate<MethodKey> unfinishedThen,
+        Predicate<MethodKey> unfinished) {
+
+    /** The name of a row in {@link #rows}. */
+    public static String nameOf(TestCost row) {
+        return TestCost.nameOf(row.method()) + row.method().descriptor();
+    }
+
+    /** The key of a library, which is the same for all its versions. */
+    public static MethodKey keyOf(MethodKey library) {
+        return new MethodKey(library.className(), library.name(), "");
+    }
+
+    /** The same commit with other names for its rows. */
+    public BaseCommit renamed(UnaryOperator<String> newName) {
+        Map<String, LongFunction<Map<MethodKey, Counts>>> renamed = new HashMap<>();
+        rows.forEach((row, costs) -> renamed.put(newName.apply(row), costs));
+        return new BaseCommit(name, renamed, unfinishedThen, unfinished);
+    }
+
+    Optional<Map<MethodKey, Counts>> costsIn(TestCost row) {
+        return Optional.ofNullable(rows.get(nameOf(row)))
+                .map(costs -> costs.apply(row.allRuns().runs()));
+    }
+}

@@ -1,0 +1,76 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/** Measures the changed methods and libraries in a row, against the base commit or else against the saved totals. */
+final class ChangeCosts {
+    private final SuiteChanges changes;
+    private final Optional<BaseCommit> base;
+    private final MethodTotals totals;
+    private final Map<MethodKey, MethodKey> owners;
+
+    ChangeCosts(SuiteChanges changes, SuiteCost suite, Optional<BaseCommit> base, MethodTotals totals) {
+        this.changes = changes;
+        this.base = base;
+        this.totals = totals;
+        this.owners = suite.code()
+                .files()
+                .owners(changes.code().stream().map(CodeChange::key).toList());
+    }
+
+    /** The changes outside the test code that a row ran and that were measured in it, in the order of their names. */
+    List<ChangeCost> in(OwnGrowth row) {
+        TestCost cost = row.test().cost();
+        Map<MethodKey, CodeChange> ran = ranBy(row);
+        Map<MethodKey, MethodCost> now = cost.costsOf(ran::containsKey);
+        Optional<Map<MethodKey, Counts>> before = base.flatMap(commit -> commit.costsIn(cost));
+        if (base.isPresent() && before.isEmpty()) {
+            return List.of();
+        }
+        List<ChangeCost> costs = new ArrayList<>();
+        ran.forEach((key, change) -> {
+            MethodCost measured = change.kind() == CodeChange.Kind.LIBRARY
+                    ? new MethodCost(changes.reach().of(cost).get(change), Map.of())
+                    : now.containsKey(key)
+                            ? new MethodCost(now.get(key).basis(), now.get(key).sites())
+                            : MethodCost.NONE;
+            if (measured.total().instructions() > 0) {
+                costs.add(before.map(all -> exact(change, measured, all.getOrDefault(key, Counts.ZERO)))
+                        .orElseGet(() -> totals.estimate(change, key, measured, row)));
+            }
+        });
+        return costs;
+    }
+
+    private static ChangeCost exact(CodeChange change, MethodCost now, Counts before) {
+        Counts growth = now.total().minus(before);
+        return new ChangeCost(change, now, growth, growth, before.extra(MethodCost.ENTRIES));
+    }
+
+    /** A method and its lambdas have one cost, so the edit with a new call stands for them all. */
+    private Map<MethodKey, CodeChange> ranBy(OwnGrowth row) {
+        Comparator<CodeChange> mostTelling = Comparator.comparing((CodeChange change) -> !change.callsMore())
+                .thenComparing(CodeChange::kind)
+                .thenComparingInt(CodeChange::line);
+        Map<MethodKey, CodeChange> ran = new TreeMap<>();
+        for (CodeChange change : changes.ranBy(row)) {
+            MethodKey key = change.kind() == CodeChange.Kind.LIBRARY
+                    ? BaseCommit.keyOf(change.key())
+                    : owners.getOrDefault(change.key(), change.key());
+            ran.merge(key, change, BinaryOperator.minBy(mostTelling));
+        }
+        return ran;
+    }
+}

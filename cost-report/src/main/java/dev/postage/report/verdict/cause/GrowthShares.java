@@ -1,0 +1,138 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Severity;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Divides the growth behind one broken limit of a row among the changes that the row ran. */
+final class GrowthShares {
+    /** The changes must add at least this share of the growth. The rest may be noise, or in unchanged code. */
+    private static final double ENOUGH = 0.5;
+
+    /** A change with a smaller share has no part in the growth. */
+    private static final double NOTABLE = 0.05;
+
+    private final MetricId metric;
+
+    /** Both are totals of the runs that the limit covers. */
+    private final double growth;
+
+    private final double allowed;
+
+    /** The largest growth first. */
+    private final List<ChangeCost> grown;
+
+    /** Those among them that are not part of another changed method. */
+    private final List<ChangeCost> outer;
+
+    private GrowthShares(OwnGrowth row, LimitCheck check, List<ChangeCost> costs) {
+        this.metric = check.limit().measure().id();
+        this.growth = row.totalGrowth(check);
+        this.allowed = OwnGrowth.allowedGrowth(check) * row.runs();
+        this.grown = costs.stream()
+                .filter(cost -> added(cost) > 0)
+                .sorted(Comparator.comparingDouble(cost -> -added(cost)))
+                .toList();
+        this.outer = grown.stream()
+                .filter(cost -> costs.stream().noneMatch(cost::isWithin))
+                .toList();
+    }
+
+    /** One for each broken limit on a metric that methods are measured in, the worst first. */
+    static Stream<GrowthShares> of(OwnGrowth row, List<ChangeCost> costs) {
+        return Severity.ranked(row.grown()).stream()
+                .filter(check -> isMeasured(check.limit().measure().id()) && row.totalGrowth(check) > 0)
+                .map(check -> new GrowthShares(row, check, costs));
+    }
+
+    private static boolean isMeasured(MetricId metric) {
+        return metric instanceof Metric || MethodCost.OPERATIONS.contains(metric.label());
+    }
+
+    /**
+     * Empty unless the changes have grown by enough to account for the row's growth.
+     *
+     * @param unmeasured the likeliest change to have made unchanged code more expensive
+     */
+    Optional<Attribution> measured(Optional<CodeChange> unmeasured) {
+        return leader(false)
+                .or(() -> leader(true))
+                .map(leader -> innermost(leader).change())
+                .map(cause -> new Attribution(
+                        cause,
+                        true,
+                        contributors(cause, unmeasured),
+                        grown.stream()
+                                .map(ChangeCost::change)
+                                .filter(change -> !change.equals(cause))
+                                .toList()));
+    }
+
+    /** The other changes that add to the growth. The unmeasured one does if the unexplained part alone breaks the limit. */
+    List<CodeChange> contributors(CodeChange cause, Optional<CodeChange> unmeasured) {
+        double rest = growth - outer.stream().mapToDouble(this::added).sum();
+        return Stream.concat(
+                        grown.stream().filter(this::contributes).map(ChangeCost::change),
+                        rest > Math.max(allowed, NOTABLE * growth) ? unmeasured.stream() : Stream.empty())
+                .filter(change -> !change.equals(cause))
+                .distinct()
+                .toList();
+    }
+
+    /** The outermost one that accounts for the growth alone, or else the largest of those that do together. */
+    private Optional<ChangeCost> leader(boolean libraries) {
+        List<ChangeCost> some =
+                outer.stream().filter(cost -> cost.isLibrary() == libraries).toList();
+        if (some.stream().mapToDouble(this::added).sum() < ENOUGH * growth) {
+            return Optional.empty();
+        }
+        return some.stream()
+                .filter(cost -> !libraries && added(cost) >= ENOUGH * growth)
+                .max(Comparator.comparingLong(ChangeCost::instructions))
+                .or(() -> some.stream().findFirst());
+    }
+
+    private ChangeCost innermost(ChangeCost caller) {
+        return grown.stream()
+                .filter(callee -> passesOn(caller, callee))
+                .findFirst()
+                .map(this::innermost)
+                .orElse(caller);
+    }
+
+    /**
+     * Whether a method calls nothing new, and only shows the growth of a change below it. Two methods that add
+     * the same amount must be nested if their sum is far more than the row's growth.
+     */
+    private boolean passesOn(ChangeCost caller, ChangeCost callee) {
+        if (caller.isLibrary() || caller.change().callsMore()) {
+            return false;
+        }
+        if (callee.isLibrary()) {
+            return added(callee) >= added(caller);
+        }
+        return callee.change().callsMore()
+                && callee.entries() == callee.entriesBefore()
+                && callee.instructions() < caller.instructions()
+                && Math.abs(added(callee) - added(caller)) <= added(caller) / 10
+                && added(callee) + added(caller) > (1 + ENOUGH) * growth;
+    }
+
+    /** A method that is merely called more often has its growth from its caller. */
+    private boolean contributes(ChangeCost cost) {
+        return added(cost) >= NOTABLE * growth
+                && (cost.costsMorePerCall(metric) || (cost.entriesBefore() == 0 && outer.contains(cost)))
+                && grown.stream().noneMatch(callee -> passesOn(cost, callee));
+    }
+
+    private double added(ChangeCost cost) {
+        return cost.added(metric);
+    }
+}

@@ -1,0 +1,277 @@
+package dev.postage.report.verdict.cause;
+
+import static dev.postage.report.verdict.cause.Decision.waiveIf;
+
+import dev.postage.report.baseline.SuiteLimits;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.cost.suite.TestDetails;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.Waiver;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the growth of a row counts, from what the changed code costs in that row. Between two commits, no
+ * other test's counts take part. Not thread-safe.
+ */
+public final class MeasuredRules implements CauseFinder {
+    /** The rules in the order in which they are tried. The manual's table is generated from them. */
+    enum Rule {
+        OTHER_WORK("A test that was edited, has other data, or failed at the base is not checked. An edited test still "
+                + "fails if changed code makes it a hundred times as expensive."),
+        OTHER_REQUESTS("An endpoint, listener or job that got other requests is not checked, unless even its cheapest "
+                + "request is over the limit. `compare` also checks more SQL or HTTP calls in changed code, by running "
+                + "the tests that both commits have."),
+        TIMING(
+                "Growth is waived if it is in proportion to longer waits in unchanged code. So is the growth of requests "
+                        + "that a few new connections, or another order, can explain."),
+        UNKNOWN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
+        MOVED_WORK("Only with a saved baseline: growth is waived if the row has taken over another one's work, such as "
+                + "filling a cache. No method that it ran may cost that much more in the whole suite."),
+        CHANGED_CODE(
+                "Growth fails if the changed methods that the row ran, with their callees, grew by at least half as "
+                        + "much in that row. The same goes for a changed library."),
+        ELSEWHERE(
+                "Other growth fails if a change can have reached the row, and it repeats when both commits are counted "
+                        + "again. It never gets a notice.");
+
+        final String description;
+
+        Rule(String description) {
+            this.description = description;
+        }
+    }
+
+    /** A row with what was measured in it. */
+    private record Case(OwnGrowth row, GrowthSize size, List<ChangeCost> costs, Optional<Attribution> cause) {}
+
+    private final SuiteChanges changes;
+    private final Optional<BaseCommit> base;
+    private final Rerun rerun;
+    private final boolean strict;
+    private final RequestMix requests;
+    private final MethodTotals totals;
+    private final ChangeCosts costs;
+    private final Set<MethodKey> testCode;
+
+    /**
+     * Prepares to judge a suite, whichever limits it was checked against.
+     *
+     * @param base empty for a saved baseline
+     * @param strict whether small growth fails too
+     */
+    public MeasuredRules(
+            SuiteChanges changes, JudgedSuite suite, Optional<BaseCommit> base, Rerun rerun, boolean strict) {
+        this.changes = changes;
+        this.base = base;
+        this.rerun = rerun;
+        this.strict = strict;
+        this.requests = new RequestMix(changes, suite.tests());
+        this.totals = new MethodTotals(
+                changes.baseline(),
+                suite.cost(),
+                OwnGrowth.ofCompared(suite.tests()).stream()
+                        .filter(row -> !row.test().edited())
+                        .toList());
+        this.costs = new ChangeCosts(changes, suite.cost(), base, totals);
+        this.testCode = suite.cost().code().methods().stream()
+                .filter(MethodCode::ofTests)
+                .map(MethodCode::key)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public JudgedSuite explain(JudgedSuite checked, GrowthSize size) {
+        Map<MethodKey, JudgedTest> judged = new HashMap<>();
+        CauseList causes = new CauseList(changes.changedResources());
+        OwnGrowth.ofCompared(checked.tests()).stream()
+                .filter(row -> !row.grown().isEmpty())
+                .sorted(Comparator.comparing(OwnGrowth::isRequest))
+                .forEach(row -> {
+                    Case measured = measure(row, size, causes);
+                    Decision decision = Stream.of(Rule.values())
+                            .flatMap(rule -> apply(rule, measured).stream())
+                            .findFirst()
+                            .orElseThrow();
+                    JudgedTest test = decision.waiver()
+                            .map(waiver -> row.test()
+                                    .waived(waiver, base.map(BaseCommit::name).orElse("")))
+                            .orElseGet(() -> row.test()
+                                    .grownBy(decision.cause()
+                                            .map(Attribution::contributors)
+                                            .orElse(List.of())));
+                    judged.put(row.method(), test);
+                    decision.cause().ifPresent(cause -> causes.add(test, cause, measured.costs()));
+                });
+        return checked.explained(
+                checked.tests().stream()
+                        .map(test -> judged.getOrDefault(test.cost().method(), test))
+                        .toList(),
+                causes.list(),
+                List.of());
+    }
+
+    /** The methods of a request inside a test are measured in that test, so the request shares its cause. */
+    private Case measure(OwnGrowth row, GrowthSize size, CauseList ofTests) {
+        List<ChangeCost> inRow = costs.in(row);
+        Optional<Attribution> cause = attribute(row, inRow)
+                .or(() -> attribute(row, inRow.stream().map(ChangeCost::atMost).toList())
+                        .map(Attribution::asPossible));
+        if (cause.isEmpty() && row.isRequest() && row.test().cost().inclusive().isEmpty()) {
+            cause = ofTests.measuredAmong(changes.ranBy(row));
+        }
+        return new Case(row, size, inRow, cause);
+    }
+
+    private Optional<Attribution> attribute(OwnGrowth row, List<ChangeCost> inRow) {
+        return GrowthShares.of(row, inRow)
+                .flatMap(shares -> shares.measured(changes.unmeasuredIn(row)).stream())
+                .findFirst();
+    }
+
+    /** Names the first of the suspects, none of which is known to account for the growth. */
+    private Optional<Decision> blameLikeliest(Case measured, List<CodeChange> suspects) {
+        return Decision.fail(suspects.stream()
+                .findFirst()
+                .map(cause -> new Attribution(
+                        cause,
+                        false,
+                        GrowthShares.of(measured.row(), measured.costs())
+                                .findFirst()
+                                .map(shares -> shares.contributors(cause, changes.unmeasuredIn(measured.row())))
+                                .orElse(List.of()),
+                        suspects.subList(1, suspects.size()))));
+    }
+
+    private Optional<Decision> apply(Rule rule, Case measured) {
+        OwnGrowth row = measured.row();
+        return switch (rule) {
+            case OTHER_WORK ->
+                waiveIf(changes.isRepaired(row), Waiver.REPAIRED)
+                        .or(() -> waiveIf(changes.hasOtherData(row), Waiver.OTHER_DATA))
+                        .or(() -> waiveIf(changes.isEdited(row) && !outgrewItsEdit(measured), Waiver.OTHER_TEST))
+                        .or(() -> waiveIf(
+                                base.filter(it -> it.unfinishedThen().test(row.method()))
+                                        .isPresent(),
+                                Waiver.UNFINISHED));
+            case OTHER_REQUESTS -> waiveIf(hasOtherRequests(measured), Waiver.OTHER_REQUESTS);
+            case TIMING ->
+                waiveIf(onlyPolledLonger(measured), Waiver.POLLING)
+                        .or(() -> waiveIf(isNoiseOfRequests(row), Waiver.UNCONFIRMED));
+            case UNKNOWN_CODE -> changes.hasKnownCode(row) ? Optional.empty() : Decision.fail(Optional.empty());
+            case MOVED_WORK -> waiveIf(base.isEmpty() && isMovedWork(measured), Waiver.MOVED);
+            case CHANGED_CODE -> measured.cause().flatMap(cause -> Decision.fail(Optional.of(cause)));
+            case ELSEWHERE -> base.isPresent() ? elsewhereBetweenCommits(measured) : elsewhereSinceSaving(measured);
+        };
+    }
+
+    /** An edited test may well do several times as much on purpose, but hardly a hundred times. */
+    private static boolean outgrewItsEdit(Case measured) {
+        return measured.row().largestGrowth() >= NoiseThresholds.HUGE_GROWTH_FACTOR
+                && measured.cause().filter(Attribution::measured).isPresent();
+    }
+
+    private boolean hasOtherRequests(Case measured) {
+        OwnGrowth row = measured.row();
+        if (!row.isRequest() || requests.isSame(row) || row.grown().stream().anyMatch(row::cheapestGrew)) {
+            return false;
+        }
+        boolean settledByRecount = base.isPresent()
+                && (!rerun.wasTried() || rerun.covers(row.test()))
+                && row.breaksLimitOnOperations()
+                && measured.cause().isPresent();
+        return !settledByRecount;
+    }
+
+    private boolean onlyPolledLonger(Case measured) {
+        OwnGrowth row = measured.row();
+        return !row.isRequest()
+                && row.polledLonger()
+                && changes.reaching(row).stream()
+                        .noneMatch(change -> changes.reach().maySleep(change, row))
+                && measured.costs().stream()
+                        .noneMatch(cost -> cost.change().callsMore()
+                                && (cost.entriesBefore() == 0 || cost.costsMorePerCall(Metric.INSTRUCTIONS)));
+    }
+
+    /** Whichever request comes first fills the caches, so the growth must show in all requests together. */
+    private static boolean isNoiseOfRequests(OwnGrowth row) {
+        Counts growth = row.test().cost().ownInAllRuns().minus(row.totalBefore());
+        return row.isRequest()
+                && row.grown().stream().noneMatch(check -> {
+                    MetricId metric = check.limit().measure().id();
+                    return row.cheapestGrew(check)
+                            || (metric.of(growth) >= row.totalGrowth(check) / 2
+                                    && (SuiteLimits.isOperation(metric) || !row.mayBeTiming(metric)));
+                });
+    }
+
+    private boolean isMovedWork(Case measured) {
+        boolean callsMore =
+                measured.cause().filter(it -> it.cause().callsMore()).isPresent();
+        return !changes.suspectsOf(measured.row(), true).isEmpty()
+                && measured.row().grown().stream()
+                        .allMatch(check -> totals.isMovedWork(measured.row(), check, callsMore));
+    }
+
+    /** Until the row has been counted again, its failure is provisional. */
+    private Optional<Decision> elsewhereBetweenCommits(Case measured) {
+        OwnGrowth row = measured.row();
+        List<CodeChange> suspects = changes.suspectsOf(row, measured.size().isRepeatableIn(row));
+        boolean unknown = changes.reach().ranUnknownCode(row, changes.baseline().code());
+        return waiveIf(suspects.isEmpty() && !unknown, Waiver.SAME_CODE)
+                .or(() -> waiveIf(measured.size() == GrowthSize.SMALL && !strict, Waiver.UNMEASURED))
+                .or(() -> waiveIf(rerun.wasTried() && !rerun.covers(row.test()), Waiver.NOT_RECOUNTED))
+                .or(() -> blameLikeliest(measured, suspects));
+    }
+
+    /** A saved baseline cannot be counted again, so weak evidence needs more growth, or a second run of today's code. */
+    private Optional<Decision> elsewhereSinceSaving(Case measured) {
+        OwnGrowth row = measured.row();
+        boolean striking = row.breaksLimitOnOperations() || row.largestGrowth() >= 2;
+        List<CodeChange> suspects =
+                changes.suspectsOf(row, striking && measured.size().isRepeatableIn(row));
+        if (suspects.isEmpty()) {
+            boolean unknown =
+                    changes.reach().ranUnknownCode(row, changes.baseline().code());
+            return waiveIf(true, unknown ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
+        }
+        boolean counts = measured.size() == GrowthSize.LARGE
+                ? !grewInTestCode(row)
+                : (strict && rerun.covers(row.test())) || hasUnmeasuredChange(row);
+        return waiveIf(!counts, Waiver.UNMEASURED).or(() -> blameLikeliest(measured, suspects));
+    }
+
+    /** Whether all that a row costs outside the test code is too little to be its growth. */
+    private boolean grewInTestCode(OwnGrowth row) {
+        TestCost cost = row.test().cost();
+        Counts outside = cost.details().orElseThrow().uses().stream()
+                .filter(use -> testCode.contains(use.code()))
+                .map(TestDetails.Use::cost)
+                .reduce(cost.ownInAllRuns(), Counts::minus);
+        return row.grown().stream()
+                .allMatch(check -> check.limit().measure().id().of(outside) < row.totalGrowth(check) / 2);
+    }
+
+    /** The agent does not total the methods of a service. A new call or a uniform rise is then the only evidence. */
+    private boolean hasUnmeasuredChange(OwnGrowth row) {
+        return row.test().cost().inclusive().isEmpty()
+                && changes.ranBy(row).stream()
+                        .anyMatch(change ->
+                                change.callsMore() || row.grown().stream().anyMatch(row::cheapestGrew));
+    }
+}

@@ -1,0 +1,115 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.LimitCheck;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares what each method costs in a whole suite with a saved baseline, which has no room for its cost in each row.
+ * Not thread-safe.
+ */
+final class MethodTotals {
+    private final SavedSuite baseline;
+    private final SuiteCost suite;
+    private final List<OwnGrowth> rows;
+    private final Map<MethodKey, Counts> totals = new HashMap<>();
+
+    /** @param rows those that do the same work as in the baseline */
+    MethodTotals(SavedSuite baseline, SuiteCost suite, List<OwnGrowth> rows) {
+        this.baseline = baseline;
+        this.suite = suite;
+        this.rows = rows;
+    }
+
+    /**
+     * The growth of a change in one row. A total that has fallen proves nothing, because the saving may be another row's.
+     * Only one that has not moved clears the change.
+     */
+    ChangeCost estimate(CodeChange change, MethodKey key, MethodCost now, OwnGrowth row) {
+        Counts cost = now.total();
+        if (change.kind() == CodeChange.Kind.ADDED && saved(key).isEmpty()) {
+            return new ChangeCost(change, now, cost, cost, 0);
+        }
+        Counts least = cost.filter(label -> !label.equals(MethodCost.ENTRIES)).minus(row.totalBefore());
+        Optional<Counts> moved = change.kind() == CodeChange.Kind.LIBRARY
+                ? Optional.of(now(change.key()).minus(baseline.code().costOf(change.key())))
+                : saved(key).map(before -> now(key).minus(atCalls(before, now(key))));
+        return new ChangeCost(
+                change,
+                now,
+                moved.orElse(Counts.ZERO).combine(cost, Math::min).combine(least, Math::max),
+                moved.map(each -> each.map(Math::abs))
+                        .orElse(cost)
+                        .combine(cost, Math::min)
+                        .combine(least, Math::max),
+                cost.extra(MethodCost.ENTRIES));
+    }
+
+    private static Counts atCalls(Counts before, Counts now) {
+        double factor = (double) now.extra(MethodCost.ENTRIES) / before.extra(MethodCost.ENTRIES);
+        return before.map(total -> Math.round(factor * total));
+    }
+
+    /**
+     * Whether a row has only taken over work that another one did in the baseline, such as filling a cache.
+     *
+     * @param callsMore whether a changed method with a new call accounts for its growth
+     */
+    boolean isMovedWork(OwnGrowth row, LimitCheck check, boolean callsMore) {
+        MetricId metric = check.limit().measure().id();
+        double half = row.totalGrowth(check) / 2;
+        Map<MethodKey, Counts> large = SuiteCost.methodTotals(List.of(row.test().cost()));
+        large.values().removeIf(cost -> metric.of(cost) < half);
+        if (!(metric instanceof Metric) || large.keySet().stream().anyMatch(key -> growth(key, metric) >= half)) {
+            return false;
+        }
+        // what is left are the methods that must have grown in this row
+        large.values().removeIf(cost -> metric.of(cost) < metric.of(row.totalBefore()) + half);
+        boolean sameTotals = !large.isEmpty()
+                && large.keySet().stream().allMatch(key -> hasSameCalls(key) && -growth(key, metric) < half)
+                && rows.stream().anyMatch(other -> other.knows(metric) && -other.growth(metric) * other.runs() >= half);
+        return sameTotals || (!callsMore && comesFirst(row));
+    }
+
+    /** Whether it has taken over one-time work from a row that now runs later, or not at all. */
+    private boolean comesFirst(OwnGrowth row) {
+        long added = row.oneTimeGrowth();
+        return added > 0
+                && (!baseline.absentFrom(suite).isEmpty()
+                        || rows.stream().anyMatch(other -> -2 * other.oneTimeGrowth() >= added));
+    }
+
+    private boolean hasSameCalls(MethodKey method) {
+        return saved(method).orElse(Counts.ZERO).extra(MethodCost.ENTRIES)
+                == now(method).extra(MethodCost.ENTRIES);
+    }
+
+    private long growth(MethodKey method, MetricId metric) {
+        return metric.of(now(method)) - metric.of(saved(method).orElse(Counts.ZERO));
+    }
+
+    private Optional<Counts> saved(MethodKey method) {
+        return baseline.code().totalOf(method);
+    }
+
+    /** Most runs have no growth to explain, so the totals are only added up on demand. */
+    private Counts now(MethodKey code) {
+        if (totals.isEmpty()) {
+            List<TestCost> costs = rows.stream().map(row -> row.test().cost()).toList();
+            totals.putAll(SuiteCost.methodCosts(costs));
+            totals.putAll(SuiteCost.methodTotals(costs));
+        }
+        return totals.getOrDefault(code, Counts.ZERO);
+    }
+}

@@ -1,0 +1,179 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.cost.code.ChangedMethods;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.Waiver;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What has changed since a suite's baseline, and which rows that concerns. Not thread-safe. */
+public final class SuiteChanges {
+    private final SavedSuite baseline;
+    private final SuiteCost now;
+    private final List<CodeChange> code;
+    private final ChangeReach reach;
+
+    /** The changed resources, each with the classes that name it. */
+    private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
+
+    public SuiteChanges(SavedSuite baseline, JudgedSuite suite) {
+        boolean byMethods = baseline.format().judgedByMethods();
+        this.baseline = baseline;
+        this.now = suite.cost();
+        this.code = byMethods ? withNewCode() : CodeDiff.between(baseline.code(), now.code());
+        this.reach =
+                new ChangeReach(code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), byMethods);
+        baseline.changedResources(now)
+                .forEach(change -> resources.put(
+                        change, now.code().files().classesNaming(change.key().className())));
+    }
+
+    /** A new method is a change wherever it runs, even in a new class. Merely declaring it changes nothing. */
+    private List<CodeChange> withNewCode() {
+        List<CodeChange> all = new ArrayList<>(CodeDiff.between(baseline.code(), now.code(), false));
+        Set<MethodKey> unknown = now.code().methods().stream()
+                .map(MethodCode::key)
+                .filter(method -> !baseline.code().knows(method.className()))
+                .collect(Collectors.toSet());
+        if (!unknown.isEmpty()) {
+            ChangedMethods.between(baseline.code(), now.code()).stream()
+                    .filter(change -> unknown.contains(change.key()))
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */
+    private static List<TestCost> withoutNewEndpoints(List<JudgedTest> rows) {
+        return rows.stream()
+                .filter(row ->
+                        row.runsBefore() > 0 || !row.cost().method().className().isEmpty())
+                .map(JudgedTest::cost)
+                .toList();
+    }
+
+    public SavedSuite baseline() {
+        return baseline;
+    }
+
+    /** The changed methods, declarations and libraries. */
+    public List<CodeChange> code() {
+        return code;
+    }
+
+    public ChangeReach reach() {
+        return reach;
+    }
+
+    /** Whether the row's code can be compared with the baseline's, and its arguments are the same. */
+    public boolean hasKnownCode(OwnGrowth row) {
+        return !baseline.code().classes().isEmpty() && row.dependsOnCodeAlone();
+    }
+
+    /** The changes that the row ran, or that prepare a class which it uses. */
+    public Set<CodeChange> reaching(OwnGrowth row) {
+        return reach.of(row.test().cost()).keySet();
+    }
+
+    /** The changes outside the test code that the row ran. */
+    List<CodeChange> ranBy(OwnGrowth row) {
+        Map<CodeChange, Counts> reached = reach.of(row.test().cost());
+        return reached.keySet().stream()
+                .filter(change -> !change.ofTests() && reached.get(change).instructions() > 0)
+                .sorted(Comparator.comparing(CodeChange::key))
+                .toList();
+    }
+
+    /**
+     * The changes that can have made unchanged code more expensive in a row, the likeliest first.
+     *
+     * @param remote whether to include those that have no visible link to the row, such as set-up code
+     */
+    List<CodeChange> suspectsOf(OwnGrowth row, boolean remote) {
+        List<CodeChange> ran = ranBy(row);
+        Stream<CodeChange> unlinked = Stream.of(
+                        reach.indirect().stream().filter(change -> change.kind() != CodeChange.Kind.REMOVED),
+                        reach.stateReadBy(row).stream(),
+                        code.stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY))
+                .flatMap(some -> some);
+        return Stream.of(
+                        ran.stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY),
+                        ran.stream().filter(CodeChange::callsMore).sorted(Comparator.comparing(CodeChange::kind)),
+                        resourcesNamedBy(row).stream(),
+                        reaching(row).stream().filter(change -> !ran.contains(change)),
+                        ran.stream(),
+                        reach.declarationsUsedBy(row).stream(),
+                        changedResources().stream(),
+                        remote ? unlinked : Stream.<CodeChange>empty())
+                .flatMap(some -> some)
+                .filter(change -> !change.ofTests())
+                .distinct()
+                .toList();
+    }
+
+    /** The likeliest of its linked suspects whose whole effect cannot be measured, such as an initialiser or a library. */
+    Optional<CodeChange> unmeasuredIn(OwnGrowth row) {
+        List<CodeChange> ran = ranBy(row);
+        return suspectsOf(row, false).stream()
+                .filter(change -> change.kind() == CodeChange.Kind.LIBRARY || !ran.contains(change))
+                .findFirst();
+    }
+
+    /** The changed resources that the row's classes name, or else all, since a framework reads them for every row. */
+    public List<CodeChange> resourcesOf(OwnGrowth row) {
+        List<CodeChange> named = resourcesNamedBy(row);
+        return named.isEmpty() ? changedResources() : named;
+    }
+
+    public List<CodeChange> resourcesNamedBy(OwnGrowth row) {
+        return resources.keySet().stream()
+                .filter(change -> row.code().map(MethodKey::className).anyMatch(resources.get(change)::contains))
+                .toList();
+    }
+
+    public List<CodeChange> changedResources() {
+        return List.copyOf(resources.keySet());
+    }
+
+    /** Whether any change that reaches the row has a new call or allocation. */
+    public boolean callsMore(OwnGrowth row) {
+        return reaching(row).stream().anyMatch(CodeChange::callsMore);
+    }
+
+    /** Whether any such change is in the test code, or the row's data has changed. */
+    public boolean isEdited(OwnGrowth row) {
+        return reaching(row).stream().anyMatch(CodeChange::ofTests) || hasOtherData(row);
+    }
+
+    public boolean isRepaired(OwnGrowth row) {
+        return baseline.isRepaired(row.test().cost());
+    }
+
+    public boolean hasOtherData(OwnGrowth row) {
+        return baseline.hasOtherData(row.test().cost(), now);
+    }
+
+    /** Why the row's growth says nothing about the changed code; empty if it is unedited and ran such code. */
+    public Optional<Waiver> excuse(OwnGrowth row) {
+        if (reaching(row).isEmpty()) {
+            return Optional.of(reach.ranUnknownCode(row, baseline.code()) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
+        }
+        return isEdited(row) ? Optional.of(Waiver.OTHER_TEST) : Optional.empty();
+    }
+}
