@@ -135,42 +135,14 @@ public final class NoiseThresholds {
     /** A full buffer or a keep-alive is charged to whichever run comes next, which only evens out over many runs. */
     public static final int MIN_RUNS_FOR_WRITE_LIMITS = 200;
 
-    /** A change is blamed if the probability that so many of its tests grew by chance is below this. */
-    public static final int SIGNIFICANCE_PERCENT = 2;
-
-    /**
-     * The share of tests assumed to grow by chance although no test became cheaper, for example because they fill the
-     * caches of tests that were skipped. Observed: one of JSON-java's 529 tests has two costs, from run to run.
-     */
-    public static final int CHANCE_GROWTH_PERCENT = 2;
-
     /** A test can inherit work from several others, so it must grow by this many times the largest saving. */
     public static final int INHERITED_WORK_FACTOR = 4;
 
     /** Work rarely costs exactly the same in another test, so amounts within this factor may be the same work. */
     public static final int SIMILAR_WORK_FACTOR = 2;
 
-    /** Large growth is only taken for work that has moved if another test's saving matches it this closely. */
-    public static final int MOVED_WORK_PERCENT = 25;
-
-    /**
-     * If a run has any noise, smaller growth may be part of it. Observed: shuffling jsoup's tests made three of them
-     * allocate 5 to 24 % more.
-     */
-    public static final int MODERATE_GROWTH_PERCENT = 25;
-
-    /**
-     * Growth by this multiple of a test's cost needs only weak evidence, such as a static field that the test reads.
-     * Observed: chance made a test of JSON-java five times as expensive, and so did shuffling the tests of Commons
-     * CSV.
-     */
-    public static final int LARGE_GROWTH_FACTOR = 10;
-
     /** Growth by this multiple is not excused by an edit of the test, nor by a saving of another size elsewhere. */
     public static final int HUGE_GROWTH_FACTOR = 100;
-
-    /** A change with no visible link to a test is a weak lead, so the test must have grown by this multiple. */
-    public static final int UNLINKED_GROWTH_FACTOR = 1;
 
     // Requests in test suites
 

@@ -45,7 +45,7 @@ final class CommitVerdictTest {
 
     /** All that the verdict says about one test. */
     private record Outcome(
-            List<LimitCheck> checks, List<CodeChange> contributors, Optional<String> cause, boolean indirect) {}
+            List<LimitCheck> checks, List<String> contributors, Optional<String> cause, boolean indirect) {}
 
     @Test
     void otherTestsChangeNeitherTheVerdictNorTheCauseAndAMeasuredCauseHasGrown() throws Exception {
@@ -72,8 +72,7 @@ final class CommitVerdictTest {
                         .isGreaterThan(before.costOf(alone.cause().get()));
             }
             alone.contributors()
-                    .forEach(other -> assertThat(now.costOf(other.key().name()))
-                            .isGreaterThan(before.costOf(other.key().name())));
+                    .forEach(other -> assertThat(now.costOf(other)).isGreaterThan(before.costOf(other)));
             kinds.add(alone.cause().isEmpty() ? "no cause" : alone.indirect() ? "indirect" : "measured");
         }
         assertThat(kinds).containsExactly("indirect", "measured", "no cause");
@@ -123,7 +122,7 @@ final class CommitVerdictTest {
                 .findFirst();
         return new Outcome(
                 test.checks(),
-                test.contributors(),
+                test.contributors().stream().map(change -> change.key().name()).toList(),
                 cause.map(each -> each.change().key().name()),
                 cause.filter(each -> each.unmeasured().contains(test.cost().method()))
                         .isPresent());
@@ -154,7 +153,6 @@ final class CommitVerdictTest {
         assertThat(passing.contributors()).isEmpty();
         assertThat(both.cause()).contains("m0");
         assertThat(both.contributors())
-                .extracting(change -> change.key().name())
                 .containsExactly("m1");
     }
 

@@ -32,13 +32,13 @@ public final class MeasuredRules implements CauseFinder {
     /** The rules in the order in which they are tried. The manual's table is generated from them. */
     enum Rule {
         OTHER_WORK("A test that was edited, has other data, or failed at the base is not checked. An edited test still "
-                + "fails if changed code makes it a hundred times as expensive."),
+                + "counts if it ran changed code and is a hundred times as expensive."),
         OTHER_REQUESTS("An endpoint, listener or job that got other requests is not checked, unless even its cheapest "
                 + "request is over the limit. `compare` also checks more SQL or HTTP calls in changed code, by running "
                 + "the tests that both commits have."),
         TIMING(
-                "Growth is waived if it is in proportion to longer waits in unchanged code. So is the growth of requests "
-                        + "that a few new connections, or another order, can explain."),
+                "Growth is waived if it is in proportion to longer waits in unchanged code. So is the growth of "
+                + "requests that a few new connections, or another order, can explain."),
         UNKNOWN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
         MOVED_WORK("Only with a saved baseline: growth is waived if the row has taken over another one's work, such as "
                 + "filling a cache. No method that it ran may cost that much more in the whole suite."),
@@ -163,7 +163,7 @@ public final class MeasuredRules implements CauseFinder {
             case OTHER_WORK ->
                 waiveIf(changes.isRepaired(row), Waiver.REPAIRED)
                         .or(() -> waiveIf(changes.hasOtherData(row), Waiver.OTHER_DATA))
-                        .or(() -> waiveIf(changes.isEdited(row) && !outgrewItsEdit(measured), Waiver.OTHER_TEST))
+                        .or(() -> waiveIf(changes.isEdited(row) && !outgrewItsEdit(row), Waiver.OTHER_TEST))
                         .or(() -> waiveIf(
                                 base.filter(it -> it.unfinishedThen().test(row.method()))
                                         .isPresent(),
@@ -180,9 +180,9 @@ public final class MeasuredRules implements CauseFinder {
     }
 
     /** An edited test may well do several times as much on purpose, but hardly a hundred times. */
-    private static boolean outgrewItsEdit(Case measured) {
-        return measured.row().largestGrowth() >= NoiseThresholds.HUGE_GROWTH_FACTOR
-                && measured.cause().filter(Attribution::measured).isPresent();
+    private boolean outgrewItsEdit(OwnGrowth row) {
+        return row.largestGrowth() >= NoiseThresholds.HUGE_GROWTH_FACTOR
+                && changes.reaching(row).stream().anyMatch(change -> !change.ofTests());
     }
 
     private boolean hasOtherRequests(Case measured) {

@@ -1,8 +1,8 @@
 package dev.postage.report.verdict.legacy;
 
-import static dev.postage.report.runs.NoiseThresholds.CHANCE_GROWTH_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.CHANCE_GROWTH_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.SIGNIFICANCE_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.SIGNIFICANCE_PERCENT;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.MethodKey;

@@ -3,8 +3,8 @@ package dev.postage.report.verdict.legacy;
 import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.INHERITED_WORK_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.LARGE_GROWTH_FACTOR;
-import static dev.postage.report.runs.NoiseThresholds.MODERATE_GROWTH_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.MODERATE_GROWTH_PERCENT;
 import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
 
 import dev.postage.report.baseline.SavedSuite;
@@ -105,7 +105,7 @@ final class NoiseLevel {
     private static boolean hasSimilar(NavigableSet<Double> savings, double growth) {
         return Stream.of(savings.floor(growth), savings.ceiling(growth))
                 .filter(Objects::nonNull)
-                .anyMatch(saving -> Math.abs(saving - growth) <= growth * NoiseThresholds.MOVED_WORK_PERCENT / 100);
+                .anyMatch(saving -> Math.abs(saving - growth) <= growth * LegacyThresholds.MOVED_WORK_PERCENT / 100);
     }
 
     /** A test cannot inherit more of a method's work than all tests together used to do. */

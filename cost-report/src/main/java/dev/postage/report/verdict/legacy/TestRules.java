@@ -1,8 +1,8 @@
 package dev.postage.report.verdict.legacy;
 
 import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
-import static dev.postage.report.runs.NoiseThresholds.LARGE_GROWTH_FACTOR;
-import static dev.postage.report.runs.NoiseThresholds.UNLINKED_GROWTH_FACTOR;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.UNLINKED_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.Finding.blameIf;
 import static dev.postage.report.verdict.legacy.Finding.waiveIf;
 
@@ -168,7 +168,7 @@ final class TestRules {
     private boolean grewEnoughForResource(OwnGrowth test) {
         double least = test.test().cost().dependsOnTiming()
                 ? UNLINKED_GROWTH_FACTOR
-                : NoiseThresholds.MODERATE_GROWTH_PERCENT / 100.0;
+                : LegacyThresholds.MODERATE_GROWTH_PERCENT / 100.0;
         return grewReliably(test, test.breaksLimitOnOperations() ? 0 : least);
     }
 

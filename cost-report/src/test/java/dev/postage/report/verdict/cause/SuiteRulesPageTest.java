@@ -1,5 +1,11 @@
 package dev.postage.report.verdict.cause;
 
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import dev.postage.report.verdict.Waiver;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -30,6 +36,20 @@ final class SuiteRulesPageTest {
         assertThat(PAGE)
                 .as("out of date; run the tests with -Dgolden.refresh=true")
                 .hasContent(expected);
+    }
+
+    @Test
+    void listsEveryWaiverOfTodaysRules() throws IOException {
+        List<String> reasons = Files.readAllLines(PAGE).stream()
+                .filter(line -> line.startsWith("| "))
+                .map(line -> line.substring(2, line.indexOf(" | ")))
+                .toList();
+        Set<Waiver> ofScenariosOrOldRules = EnumSet.range(Waiver.FASTER, Waiver.BETTER_COMPLEXITY);
+        ofScenariosOrOldRules.addAll(List.of(Waiver.OUTLIER, Waiver.UNEXPLAINED));
+
+        assertThat(Stream.of(Waiver.values())
+                        .filter(waiver -> reasons.stream().noneMatch(reason -> waiver.explains(Optional.of(reason)))))
+                .containsExactlyInAnyOrderElementsOf(ofScenariosOrOldRules);
     }
 
     private static <R extends Enum<R>> String table(String title, R[] rules, Function<R, String> description) {

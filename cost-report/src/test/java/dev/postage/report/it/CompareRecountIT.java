@@ -1,0 +1,111 @@
+package dev.postage.report.it;
+
+import org.junit.jupiter.api.BeforeEach;
+import java.nio.file.Files;
+import java.io.IOException;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** {@code postage compare} settles growth outside the changed code by counting both commits again. */
+@Tag("ci")
+final class CompareRecountIT {
+    private static final String POM = """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version>
+              <properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
+              <dependencies><dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency></dependencies>
+              <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version></plugin></plugins></build>
+            </project>
+            """;
+    private static final String GRADLE = """
+            plugins { id 'java' }
+            repositories { mavenLocal(); mavenCentral() }
+            dependencies { implementation 'junit:junit:4.13.2' }
+            test.jvmArgs '-XX:TieredStopAtLevel=1'
+            """;
+    private static final String STOCK = """
+            public class Stock {
+                static int cached;
+                static int rounds() { return 10; }
+                static int count(int rounds) { int sum = 1; for (int i = 0; i < rounds; i++) sum += i; return sum; }
+                static int lookUp() { if (cached == 0) cached = count(9_000); return cached; }
+            }
+            """;
+    private static final String TESTS = """
+            @org.junit.FixMethodOrder(org.junit.runners.MethodSorters.NAME_ASCENDING)
+            public class StockTest {
+                %s
+                @org.junit.Test public void counts() { %s }
+            }
+            """;
+
+    private ShopProject shop;
+    private Path folder;
+
+    @BeforeEach
+    void writeProject(@TempDir Path scratch) throws IOException {
+        folder = scratch;
+        shop = new ShopProject(scratch);
+        shop.write("src/main/java/Stock.java", STOCK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletedTestMovesNoWorkButAChangedValueFails(boolean maven) throws Exception {
+        useBuild(maven);
+        String body = "Stock.lookUp(); Stock.count(Stock.rounds());";
+        writeTests("@org.junit.Test public void asksFirst() { Stock.lookUp(); }", body);
+        shop.commit();
+        writeTests("", body);
+
+        assertThat(compareWith(11).ends(0).out()).contains("when it ran again: StockTest.counts");
+        assertThat(compareWith(9_000).ends(3).out())
+                .contains("Stock.rounds(Stock.java:3) has changed, and 1 test that may depend on it")
+                .doesNotContain("FAIL");
+    }
+
+    @Test
+    void saysThatGrowthCouldNotBeCountedAgain() throws Exception {
+        useBuild(true);
+        String thirdRunHalts = """
+                @org.junit.BeforeClass public static void start() throws Exception {
+                    var runs = java.nio.file.Path.of("%s");
+                    java.nio.file.Files.createTempFile(runs, "run", "");
+                    if (runs.toFile().list().length > 2) Runtime.getRuntime().halt(1);
+                }""".formatted(Files.createDirectory(folder.resolve("runs")));
+        writeTests(thirdRunHalts, "Stock.count(Stock.rounds());");
+        shop.commit();
+
+        assertThat(compareWith(9_000).ends(4).out().replaceAll("\\s+", " "))
+                .contains("Could not be counted again at both commits, so chance was not ruled out: StockTest.counts");
+    }
+
+    private void useBuild(boolean maven) throws IOException {
+        String options = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m";
+        if (maven) {
+            shop.write("pom.xml", POM);
+            shop.write(".mvn/jvm.config", options);
+        } else {
+            shop.write("settings.gradle", "");
+            shop.write("build.gradle", GRADLE);
+            shop.write("gradle.properties", "org.gradle.jvmargs=" + options);
+        }
+    }
+
+    private void writeTests(String members, String body) throws IOException {
+        shop.write("src/test/java/StockTest.java", TESTS.formatted(members, body));
+    }
+
+    private CommandLineRun compareWith(int rounds) throws IOException {
+        shop.write("src/main/java/Stock.java", STOCK.replace("return 10", "return " + rounds));
+        return shop.compare(folder.resolve("cache").toString(), ".");
+    }
+}
