@@ -27,7 +27,8 @@ final class StoredResultsTest extends ReadCommandFixture {
         "8cb5178, sql.counts",
         "8cb5178, suite-same.counts",
         "8cb5178, snapshot-same/shop.counts",
-        "66019e04, suite-same.counts"
+        "66019e04, suite-same.counts",
+        "5d0d83e4, suite-same.counts"
     })
     void readsEveryBlockOfACountsFile(StoredRelease release, String name) throws IOException {
         release.copyTo(folder);
@@ -42,11 +43,12 @@ final class StoredResultsTest extends ReadCommandFixture {
     @CsvSource({
         "8cb5178, suite, suite-same.counts, suite-grown.counts",
         "8cb5178, snapshot, snapshot-same, snapshot-grown",
-        "66019e04, suite, suite-same.counts, suite-grown.counts"
+        "66019e04, suite, suite-same.counts, suite-grown.counts",
+        "5d0d83e4, suite, suite-same.counts, suite-grown.counts"
     })
     void countsKeepTheirVerdicts(StoredRelease release, String baseline, String same, String grown) throws IOException {
         release.copyTo(folder);
-        assertThat(read(0, same, "--baseline", baseline).out()).containsPattern(": [12] pass");
+        assertThat(read(0, same, "--baseline", baseline).out()).containsPattern(": [125] pass");
         assertThat(read(3, grown, "--baseline", baseline, "--json", "now.json").out())
                 .contains("Shop.order(Shop.java:11) has changed");
 
@@ -63,13 +65,34 @@ final class StoredResultsTest extends ReadCommandFixture {
         "66019e04, suite.json, 3, Shop.order(Shop.java:11)",
         "66019e04, benchmark.json, 3, Bench.fills(Bench.java:6)",
         "66019e04, compare.json, 3, Postage-Accept: shop.Sku#valid +1200%",
-        "66019e04, accepted.json, 0, 4 notices (accepted)"
+        "66019e04, accepted.json, 0, 4 notices (accepted)",
+        "5d0d83e4, suite.json, 3, Shop.order(Shop.java:11)",
+        "5d0d83e4, moved.json, 0, 3 notices",
+        "5d0d83e4, compare.json, 3, '1,335 -> 4,650'",
+        "5d0d83e4, compare.json, 3, Compiles a regular expression for each call",
+        "5d0d83e4, count.json, 0, '4,691.0'"
     })
     void aResultIsReadWholeAndKeepsItsVerdict(StoredRelease release, String name, int exitCode, String finding)
             throws Exception {
         release.copyTo(folder);
         assertThat(ReportDocument.read(text(name)).json()).isEqualTo(text(name));
         assertThat(run(exitCode, "merge", name, "-o", "report.html").out()).contains(finding);
+    }
+
+    @Test
+    void aScenarioKeepsItsAdvice() throws IOException {
+        new StoredRelease("5d0d83e4").copyTo(folder);
+        run(0, "merge", "count.json", "-o", "report.html");
+
+        assertThat(text("report.html")).contains("Compiles a regular expression for each message");
+    }
+
+    @Test
+    void version7StillWaivesGrowthThatAnotherTestHasSaved() throws IOException {
+        new StoredRelease("5d0d83e4").copyTo(folder);
+
+        assertThat(read(0, "suite-moved.counts", "--baseline", "suite").out())
+                .contains("Shop.isKey(Shop.java:24) has changed", "2 pass, 3 notices");
     }
 
     @Test
