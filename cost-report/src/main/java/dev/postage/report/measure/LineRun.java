@@ -5,20 +5,27 @@ import dev.postage.report.cost.LineCosts;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.ScenarioOnPlatform;
+import dev.postage.report.verdict.account.ScenarioBooks;
 import java.util.function.Function;
 
 /** When a scenario gets the additional run that charges its cost to source lines. */
 public enum LineRun {
     /** Never. */
     NEVER,
-    /** After a limit is broken, if the cost grows faster than the size of a message, or if another platform may have moved it. */
+    /**
+     * After a limit is broken, if the cost grows faster than the size of a message, if another platform may have moved
+     * it, or if a notice depends on the lines.
+     */
     AFTER_FAILURE,
     /** Whatever the verdict, as for a baseline. */
     ALWAYS;
 
     boolean isFor(Judged judged) {
         return this == ALWAYS
-                || (this == AFTER_FAILURE && (needsExplaining(judged) || ScenarioOnPlatform.needsLines(judged)));
+                || (this == AFTER_FAILURE
+                        && (needsExplaining(judged)
+                                || ScenarioOnPlatform.needsLines(judged)
+                                || ScenarioBooks.needsLines(judged)));
     }
 
     /** The result with its lines. They tell the program's growth from that of another platform, so it may be judged again. */

@@ -114,6 +114,20 @@ final class UnknownConsumerIT {
     }
 
     @Test
+    void givesNoNoticeForAGainButKeepsItNextToAnUnrelatedOne() throws IOException {
+        String matches = "if (order.matches(\"[0-9]+\")) kept = order;";
+        String formats = "while (true) { kept = String.format(\"%d\", 1);\n ship(Bus.receive()); }";
+        write(matches, formats);
+        count("--save-baseline", "main").ends(0);
+
+        write("if (order.charAt(0) >= '0' && order.charAt(0) <= '9') kept = order;", formats);
+        assertThat(count("--baseline", "main").ends(0).out()).doesNotContain("More work", "notice");
+
+        write(matches + " kept = order.toCharArray();", POLLS);
+        assertThat(count("--baseline", "main").ends(0).out()).contains("More work", "shop.Shop.ship", "1 notice");
+    }
+
+    @Test
     void keepsTheRowsOfABaselineFromBeforeHandlersWereGuessed() throws IOException {
         assumeTrue(Runtime.version().feature() == 17, "the baseline was saved on Java 17");
         write("", "Bus.subscribe(order -> { pack(order); ship(order); });");

@@ -36,9 +36,6 @@ import java.util.stream.Stream;
 public final class ScenarioBooks {
     private static final int LARGE_FACTOR = 3;
 
-    /** What a branch that depends on timing may add to a method, for each message. */
-    private static final int FEW_INSTRUCTIONS = 50;
-
     private final Judged judged;
     private final Recorded before;
     private final Cost cost;
@@ -73,6 +70,15 @@ public final class ScenarioBooks {
                 .toList();
     }
 
+    /** Whether only the source lines can tell if a method outside the rows has become more expensive. */
+    public static boolean needsLines(Judged judged) {
+        return judged.comparable().stream()
+                .filter(before -> !before.lines().isEmpty())
+                .flatMap(before -> new ScenarioBooks(judged, before).withMoreOwnInstructions())
+                .findAny()
+                .isPresent();
+    }
+
     private Stream<LargeGrowth> perMessage() {
         // a failure lists what grew, and a service's total only repeats its other rows
         if (Culprits.mayExplain(judged)
@@ -97,14 +103,9 @@ public final class ScenarioBooks {
      * do not vary, and they change with its code.
      */
     private Optional<LargeGrowth> ownCode() {
-        if (Culprits.mayExplain(judged)
-                || !cost.runs().fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
-            return Optional.empty();
-        }
         long messages = cost.figures().messages();
-        return grown().filter(growth -> before.isOwn(growth.method()) && !OwnCode.isForeign(growth.method()))
-                .filter(growth ->
-                        isCertain(growth.before().instructions(), growth.more().instructions(), messages))
+        return withMoreOwnInstructions()
+                .filter(growth -> grewWithCallees(growth.method()))
                 .findFirst()
                 .map(growth -> new LargeGrowth(
                         Part.OWN_CODE,
@@ -115,10 +116,24 @@ public final class ScenarioBooks {
                         Optional.of(LargeGrowth.Site.of(growth.method()))));
     }
 
-    /** A loop that polls runs more often by chance, but hardly by the same number of instructions for each message. */
-    private static boolean isCertain(long earlier, long more, long messages) {
-        boolean regular = more > 0 && more % messages == 0 && earlier % messages == 0;
-        return regular || more > earlier + FEW_INSTRUCTIONS * messages;
+    private Stream<MethodGrowth> withMoreOwnInstructions() {
+        if (Culprits.mayExplain(judged)
+                || !cost.runs().fingerprint().entries().containsKey(ServiceRow.CONSUMERS_ENTRY)) {
+            return Stream.empty();
+        }
+        long messages = cost.figures().messages();
+        return grown().filter(growth -> before.isOwn(growth.method()) && !OwnCode.isForeign(growth.method()))
+                .filter(growth -> InclusiveGrowth.isCertain(
+                        growth.before().instructions(), growth.more().instructions(), messages));
+    }
+
+    /** More instructions of its own may replace an expensive call. Without lines, only the whole row can show that. */
+    private boolean grewWithCallees(MethodKey method) {
+        InclusiveGrowth lines = new InclusiveGrowth(
+                before.lines(), cost.lines().lines(), cost.figures().messages());
+        return lines.knows(method)
+                ? lines.grew(method)
+                : !judged.movement().lower().contains(Metric.INSTRUCTIONS);
     }
 
     private boolean isBackground() {

@@ -1,0 +1,87 @@
+package dev.postage.report.verdict.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.lines.MeasuredLine;
+import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Amounts are totals over 100 messages. */
+final class InclusiveGrowthTest {
+    private static final MeasuredLine MATCHES = line("ship", "matches", 500, 90_000);
+    private static final MeasuredLine COPIES = line("ship", "copies", 300, 2_000);
+
+    @Test
+    void aSavingInACalleeOutweighsMoreOwnInstructions() {
+        assertThat(grew("ship", List.of(MATCHES), line("ship", "hoisted", 700, 89_700)))
+                .isFalse();
+        assertThat(grew("ship", List.of(MATCHES), line("ship", "hoisted", 700, 89_900)))
+                .isTrue();
+    }
+
+    @Test
+    void aSavingInAnOwnCalleeCountsToo() {
+        List<MeasuredLine> before = List.of(line("ship", "calls", 200, 0, "pack"), line("pack", "slow", 200, 9_000));
+
+        assertThat(grew("ship", before, line("ship", "passes", 400, 0, "pack"), line("pack", "fast", 200, 0)))
+                .isFalse();
+        assertThat(grew("ship", before, line("ship", "inlined", 900, 0))).isFalse();
+    }
+
+    @Test
+    void aNewMethodIsJudgedByItsCaller() {
+        MeasuredLine calls = line("ship", "calls", 200, 0, "check");
+        MeasuredLine check = line("check", "loops", 4_000, 0);
+
+        assertThat(grew("check", List.of(MATCHES), calls, check)).isFalse();
+        assertThat(grew("check", List.of(MATCHES), MATCHES, calls, check)).isTrue();
+    }
+
+    @Test
+    void anUnrelatedSavingHidesNothing() {
+        List<MeasuredLine> before = List.of(MATCHES, line("log", "formats", 500, 500_000));
+
+        assertThat(grew("ship", before, MATCHES, COPIES)).isTrue();
+        assertThat(grew("ship", before, line("ship", "edited", 700, 90_000), line("log", "skips", 100, 0)))
+                .isTrue();
+    }
+
+    @Test
+    void theNoiseOfAnUnchangedLineNeitherHidesGrowthNorAGain() {
+        List<MeasuredLine> before = List.of(MATCHES, line("ship", "polls", 300, 700_013));
+
+        assertThat(grew("ship", before, MATCHES, COPIES, line("ship", "polls", 300, 600_007)))
+                .isTrue();
+        assertThat(grew("ship", before, line("ship", "hoisted", 700, 80_000), line("ship", "polls", 300, 800_007)))
+                .isFalse();
+    }
+
+    private static boolean grew(String method, List<MeasuredLine> before, MeasuredLine... now) {
+        return new InclusiveGrowth(before.stream().map(MeasuredLine::recorded).toList(), List.of(now), 100)
+                .grew(key(method));
+    }
+
+    private static MeasuredLine line(String method, String code, long own, long inLibraries, String... callees) {
+        return new MeasuredLine(
+                new LineCost("shop.Shop", method, "Shop.java", 1, "", new Counts(own, 0, 0), Optional.empty()),
+                key(method),
+                new RecordedLine(
+                        "Shop." + method, code, own, new TreeMap<>(Map.of("Bus.call", new Counts(inLibraries, 0, 0)))),
+                Stream.of(callees)
+                        .collect(Collectors.toMap(
+                                InclusiveGrowthTest::key, callee -> new MeasuredLine.Call(callee, 0))));
+    }
+
+    private static MethodKey key(String method) {
+        return new MethodKey("shop.Shop", method, "()V");
+    }
+}
