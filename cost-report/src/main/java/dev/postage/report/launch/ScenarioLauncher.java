@@ -4,6 +4,7 @@ import dev.postage.report.launch.process.Command;
 import dev.postage.report.launch.process.ProcessException;
 import dev.postage.report.launch.process.ProcessResult;
 import dev.postage.report.launch.process.TimeLimit;
+import dev.postage.report.runs.FailureKind;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -85,13 +86,14 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
             throw Processes.failure(brokerFailure.get());
         }
         List<String> lastLines = result.lastLines();
+        FailureKind kind = result.timedOut() ? FailureKind.TIME_LIMIT : FailureReason.kind(lastLines);
         if (plan.isTest()) {
-            throw new LaunchException(testFailure(result) + hints, lastLines);
+            throw LaunchFailures.of(kind, testFailure(result) + hints, lastLines);
         }
         String advice = MainClassHint.of(plan.program().classPath(), lastLines)
                 .or(() -> HeapCap.hint(result.command().words(), lastLines))
                 .orElseGet(() -> InputHint.of(result.command(), lastLines));
-        throw new LaunchException(describe(plan, deliveries) + failure(result) + hints + advice, lastLines);
+        throw LaunchFailures.of(kind, describe(plan, deliveries) + failure(result) + hints + advice, lastLines);
     }
 
     /** Names a run at the start of an error message. */

@@ -7,10 +7,12 @@ import dev.postage.report.cost.Scenario;
 import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.LaunchFailures;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.UncountedCalls;
 import dev.postage.report.measure.runner.ScenarioRunner;
+import dev.postage.report.runs.FailureKind;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -52,9 +54,9 @@ record ScenarioMeasurement(
             return spinning.isPresent() ? spinning.get() : judgedWithRetainedMemory(measurements, sizes);
         } catch (LaunchException e) {
             listener.failed(name, e.lastLines());
-            return new Failed(name, e.getMessage());
+            return new Failed(name, e.getMessage(), LaunchFailures.kindOf(e));
         } catch (RunException e) {
-            return new Failed(name, e.getMessage());
+            return new Failed(name, e.getMessage(), e.kind());
         }
     }
 
@@ -95,7 +97,8 @@ record ScenarioMeasurement(
             listener.warning(name + " has unreliable counts, because " + reason.get());
             return Optional.empty();
         }
-        return reason.map(why -> new Failed(name, new BenchmarkCase(planned.plan()).cannotBeCounted(why)));
+        return reason.map(
+                why -> new Failed(name, new BenchmarkCase(planned.plan()).cannotBeCounted(why), FailureKind.SPINNING));
     }
 
     private Strategies strategies() throws LaunchException, InterruptedException {

@@ -12,9 +12,7 @@ import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.ThreadFilter;
-import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
-import dev.postage.report.verdict.ScenarioResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +27,8 @@ import java.util.regex.Pattern;
  * before it blocks, so the loop is in other code.
  */
 public final class Spinning {
-    private static final String REASON = "it spins while it waits for another thread";
+    /** Why such a benchmark has no cost. */
+    public static final String REASON = "it spins while it waits for another thread";
 
     /** What a branch that depends on another thread may add to a method, for each operation. */
     private static final long INSTRUCTIONS_PER_RACE = 20;
@@ -49,11 +48,6 @@ public final class Spinning {
     private static final Pattern YIELDING = Pattern.compile("java\\.lang\\.Thread#yield0?");
 
     private Spinning() {}
-
-    /** Whether a benchmark has no cost because it spins. */
-    public static boolean isReasonFor(ScenarioResult result) {
-        return result instanceof Failed failed && failed.reason().startsWith(REASON);
-    }
 
     static String reason(MethodKey loop) {
         return REASON + ", in " + loop.qualifiedName();

@@ -25,6 +25,11 @@ public final class RunException extends Exception {
         return reason;
     }
 
+    /** The kind of failure that this causes. */
+    public FailureKind kind() {
+        return reason == Reason.WRONG_DELIVERIES ? FailureKind.WRONG_DELIVERIES : FailureKind.OTHER;
+    }
+
     /** Whether no thread ever entered the code to be counted, for example because its name is misspelt. */
     public boolean neverEntered() {
         return neverEntered;

@@ -2,6 +2,7 @@ package dev.postage.report.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.runs.FailureKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,14 @@ final class FailureReasonTest {
                 .isEqualTo("it printed 'Exception in main'");
         assertThat(FailureReason.of(List.of("\tat app.Main"))).isEqualTo("see its output");
         assertThat(FailureReason.ofAgent(List.of("Exception in main"))).isEmpty();
+    }
+
+    @Test
+    void onlyTheErrorThatEndedTheJvmDecidesTheKind() {
+        assertThat(FailureReason.kind(List.of("java.lang.StackOverflowError", "\tat app.Main")))
+                .isEqualTo(FailureKind.JVM_LIMIT);
+        assertThat(FailureReason.kind(List.of("caught an OutOfMemoryError", "java.io.IOException")))
+                .isEqualTo(FailureKind.OTHER);
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.postage.report.compare.scenarios;
 
 import dev.postage.report.compare.sides.Rounds;
-import dev.postage.report.launch.process.TimeLimit;
 import dev.postage.report.measure.RunBudget;
+import dev.postage.report.runs.FailureKind;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
@@ -81,8 +81,7 @@ final class BenchmarkBudget implements Rounds {
                     : runs.made().stream().mapToLong(RunBudget::effort).sum();
             return RunBudget.effortToStart(runs.upper()) + counting;
         }
-        boolean timedOut = result instanceof Failed failed && failed.reason().contains(TimeLimit.EXCEEDED);
-        return 2 * RunBudget.JVM_START + (timedOut ? allowance : 0);
+        return 2 * RunBudget.JVM_START + (Failed.is(result, FailureKind.TIME_LIMIT) ? allowance : 0);
     }
 
     long spent() {

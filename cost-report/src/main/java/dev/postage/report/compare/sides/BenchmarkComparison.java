@@ -7,16 +7,16 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.Spinning;
+import dev.postage.report.verdict.BenchmarkOutcome;
 import dev.postage.report.verdict.Failed;
-import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Compares benchmarks. There can be many, so each gets one JVM per side if its cost is steady.
@@ -24,10 +24,6 @@ import java.util.regex.Pattern;
  * @param notes receives a sentence for each case that was not checked
  */
 public record BenchmarkComparison(SideMeter meter, Side before, Side after, List<String> notes) {
-    /** Postage's choice of JVM may cause these failures, so failing on both sides does not excuse them. */
-    private static final Pattern WRONG_JVM =
-            Pattern.compile("(UnsupportedClassVersion|StackOverflow|OutOfMemory)Error|but counted");
-
     /**
      * Measures both sides, and ends with the later one. A case that is broken or spins on both sides only gets a note.
      *
@@ -49,9 +45,16 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
         }
         Map<String, ScenarioResult> earlier = new HashMap<>();
         reports.before().results().forEach(result -> earlier.put(result.scenario(), result));
-        return reports.after().results().stream()
-                .filter(result -> isReported(result, earlier))
-                .toList();
+        List<ScenarioResult> results = new ArrayList<>();
+        for (ScenarioResult result : reports.after().results()) {
+            Optional<ScenarioResult> old = Optional.ofNullable(earlier.get(result.scenario()));
+            BenchmarkOutcome outcome = BenchmarkOutcome.of(old, result);
+            note(outcome, old).ifPresent(note -> notes.add(result.scenario() + note));
+            if (outcome.counts()) {
+                results.add(result);
+            }
+        }
+        return results;
     }
 
     private boolean isCountable(ConfiguredScenario benchmark) {
@@ -62,32 +65,21 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
         return !isGroup;
     }
 
-    private boolean isReported(ScenarioResult result, Map<String, ScenarioResult> earlier) {
-        String name = result.scenario();
-        boolean spun = Spinning.isReasonFor(earlier.get(name));
-        if (Spinning.isReasonFor(result) && (spun || !earlier.containsKey(name))) {
-            notes.add(name + " was not checked: it spins while it waits for another thread.");
-            return false;
-        }
-        if (spun) {
-            notes.add(
-                    name + " was not checked: with " + before.name() + " it spins while it waits for another thread.");
-            return true;
-        }
-        if (earlier.get(name) instanceof Failed old) {
-            if (result instanceof Failed failed
-                    && WRONG_JVM.matcher(failed.reason()).find()) {
-                notes.add(name + " also fails with " + before.name() + ", possibly because of how Postage runs it."
+    /** What follows the benchmark's name. */
+    private Optional<String> note(BenchmarkOutcome outcome, Optional<ScenarioResult> old) {
+        String base = before.name();
+        return switch (outcome) {
+            case COMPARED -> Optional.empty();
+            case NEW -> Optional.of(" was not measured with " + base + ": there is nothing to compare it with.");
+            case SPINS -> Optional.of(" was not checked: " + Spinning.REASON + ".");
+            case SPUN_AT_BASE -> Optional.of(" was not checked: with " + base + " " + Spinning.REASON + ".");
+            case REPAIRED, STILL_FAILS ->
+                old.map(Failed.class::cast)
+                        .map(failed -> " was not checked, because it fails with " + base + ": " + failed.reason());
+            case POSSIBLY_WRONG_JVM ->
+                Optional.of(" also fails with " + base + ", possibly because of how Postage runs it."
                         + " Choose its JDK with --java, set -Xss or -Xmx in its @Fork,"
                         + " or list only the other benchmarks in postage.yaml.");
-                return true;
-            }
-            notes.add(name + " was not checked, because it fails with " + before.name() + ": " + old.reason());
-            return result instanceof Judged;
-        }
-        if (!earlier.containsKey(name)) {
-            notes.add(name + " was not measured with " + before.name() + ": there is nothing to compare it with.");
-        }
-        return true;
+        };
     }
 }

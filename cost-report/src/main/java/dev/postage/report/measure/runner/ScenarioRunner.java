@@ -8,6 +8,7 @@ import dev.postage.report.launch.InputHint;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.JvmCommands;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.LaunchFailures;
 import dev.postage.report.launch.Processes;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioLauncher;
@@ -295,14 +296,15 @@ public final class ScenarioRunner {
                     shared.classPathDigest(program),
                     shared.ownPackages(plan));
         } catch (NoSuchFileException e) {
-            throw new LaunchException(
+            throw LaunchFailures.of(
+                    FailureReason.kind(lastLines),
                     name + " exited normally, but the agent wrote no counts: "
                             + FailureReason.ofAgent(lastLines)
                                     .orElse("the program must exit by returning from main or calling System.exit"),
                     lastLines);
         } catch (RunException e) {
             String reason = UnusableCountsHint.why(e, plan, program, InputHint.of(result.command(), lastLines));
-            throw new LaunchException(name + ": " + reason, lastLines);
+            throw LaunchFailures.of(e.kind(), name + ": " + reason, lastLines);
         } catch (IOException e) {
             throw new LaunchException(name + ": " + e.getMessage(), lastLines);
         }

@@ -1,8 +1,11 @@
 package dev.postage.report.compare.scenarios;
 
 import static dev.postage.report.measure.RunBudget.JVM_START;
+import static dev.postage.report.runs.FailureKind.OTHER;
+import static dev.postage.report.runs.FailureKind.TIME_LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.runs.FailureKind;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
@@ -13,22 +16,21 @@ import org.junit.jupiter.api.Test;
 /** A case that fails at once costs exactly the starts of its four JVMs. */
 class BenchmarkBudgetTest {
     private static final long CASE = 4 * JVM_START;
-    private static final String FAILS = "it threw an exception";
 
     @Test
     void admitsLargerRoundsUntilTheAllowanceIsSpent() {
         BenchmarkBudget budget = new BenchmarkBudget(13 * CASE, Set.of(), verdicts -> {});
 
-        assertThat(rounds(budget, "abcdefghijklmno", FAILS)).containsExactly("a", "b", "cd", "efgh", "ijkl", "m");
+        assertThat(rounds(budget, "abcdefghijklmno", OTHER)).containsExactly("a", "b", "cd", "efgh", "ijkl", "m");
         assertThat(budget.refused()).containsExactly("n", "o");
         assertThat(budget.spent()).isEqualTo(13 * CASE);
     }
 
     @Test
     void admitsOneCaseUnlessNothingIsLeft() {
-        assertThat(rounds(new BenchmarkBudget(1, Set.of(), verdicts -> {}), "abc", FAILS))
+        assertThat(rounds(new BenchmarkBudget(1, Set.of(), verdicts -> {}), "abc", OTHER))
                 .containsExactly("a");
-        assertThat(rounds(new BenchmarkBudget(0, Set.of(), verdicts -> {}), "abc", FAILS))
+        assertThat(rounds(new BenchmarkBudget(0, Set.of(), verdicts -> {}), "abc", OTHER))
                 .isEmpty();
     }
 
@@ -36,7 +38,7 @@ class BenchmarkBudgetTest {
     void admitsRequiredCasesFirstAndBeyondTheAllowance() {
         BenchmarkBudget budget = new BenchmarkBudget(CASE, Set.of("b", "d"), verdicts -> {});
 
-        assertThat(rounds(budget, "abcd", FAILS)).containsExactly("bd");
+        assertThat(rounds(budget, "abcd", OTHER)).containsExactly("bd");
         assertThat(budget.refused()).containsExactly("a", "c");
     }
 
@@ -44,17 +46,16 @@ class BenchmarkBudgetTest {
     void aRunThatReachesItsTimeLimitSpendsTheAllowance() {
         BenchmarkBudget budget = new BenchmarkBudget(100 * CASE, Set.of(), verdicts -> {});
 
-        assertThat(rounds(budget, "abc", "the run with 2 deliveries did not finish within 60 s"))
-                .containsExactly("a");
+        assertThat(rounds(budget, "abc", TIME_LIMIT)).containsExactly("a");
     }
 
     /** @param names one letter for each case */
-    private static List<String> rounds(BenchmarkBudget budget, String names, String failure) {
+    private static List<String> rounds(BenchmarkBudget budget, String names, FailureKind kind) {
         List<String> waiting = new ArrayList<>(List.of(names.split("")));
         List<String> rounds = new ArrayList<>();
         for (List<String> round = budget.next(waiting); !round.isEmpty(); round = budget.next(waiting)) {
             List<ScenarioResult> results = round.stream()
-                    .<ScenarioResult>map(name -> new Failed(name, failure))
+                    .<ScenarioResult>map(name -> new Failed(name, "it failed", kind))
                     .toList();
             budget.counted(results, results);
             rounds.add(String.join("", round));

@@ -1,0 +1,49 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.runs.FailureKind;
+import java.util.Optional;
+
+/** Decides whether the result of a benchmark counts for the exit code, given its result at the base. */
+public enum BenchmarkOutcome {
+    /** The base was measured, so any result counts, including a failure. */
+    COMPARED,
+    /** The base has no such benchmark. */
+    NEW,
+    /** It spins, and either is new or already spun at the base. */
+    SPINS,
+    /** It spins only at the base. */
+    SPUN_AT_BASE,
+    /** It fails only at the base. */
+    REPAIRED,
+    /** It fails on both sides, so the change is not to blame. */
+    STILL_FAILS,
+    /** It fails on both sides, but Postage's choice of JVM may be the cause, so it is not excused. */
+    POSSIBLY_WRONG_JVM;
+
+    /**
+     * The outcome of one benchmark.
+     *
+     * @param before empty if the base has no such benchmark
+     */
+    public static BenchmarkOutcome of(Optional<ScenarioResult> before, ScenarioResult now) {
+        boolean spins = Failed.is(now, FailureKind.SPINNING);
+        if (before.isEmpty()) {
+            return spins ? SPINS : NEW;
+        }
+        if (!(before.get() instanceof Failed old)) {
+            return COMPARED;
+        }
+        if (old.kind() == FailureKind.SPINNING) {
+            return spins ? SPINS : SPUN_AT_BASE;
+        }
+        if (Failed.is(now, FailureKind.JVM_LIMIT) || Failed.is(now, FailureKind.WRONG_DELIVERIES)) {
+            return POSSIBLY_WRONG_JVM;
+        }
+        return now instanceof Failed ? STILL_FAILS : REPAIRED;
+    }
+
+    /** Whether the result is reported, and so counts for the exit code. */
+    public boolean counts() {
+        return this != SPINS && this != STILL_FAILS;
+    }
+}
