@@ -24,7 +24,9 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
     /** It compiled a regular expression. */
     public static final String PATTERNS = "patterns";
 
-    /** The bytes of the arrays that it allocated. Most other objects only get their size when the counts are written. */
+    /**
+     * The bytes of the arrays that it allocated. Most other objects only get their size when the counts are written.
+     */
     public static final String ARRAY_BYTES = "arrays";
 
     public InclusiveCost {

@@ -205,7 +205,9 @@ final class OptionParser {
         };
     }
 
-    /** A test runner's main class is not the program's own. A service is spared the time that totalling methods takes. */
+    /**
+     * A test runner's main class is not the program's own. A service is spared the time that totalling methods takes.
+     */
     private boolean runsTests() {
         return !tests.isEmpty() || OwnCode.of(List.of()).isEmpty();
     }

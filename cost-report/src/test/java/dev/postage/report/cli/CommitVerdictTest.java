@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.MeteredSuite.Edit;
 import dev.postage.report.cli.MeteredSuite.Row;
-import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.runs.Counts;
@@ -71,8 +70,7 @@ final class CommitVerdictTest {
                         .as("case %d", i)
                         .isGreaterThan(before.costOf(alone.cause().get()));
             }
-            alone.contributors()
-                    .forEach(other -> assertThat(now.costOf(other)).isGreaterThan(before.costOf(other)));
+            alone.contributors().forEach(other -> assertThat(now.costOf(other)).isGreaterThan(before.costOf(other)));
             kinds.add(alone.cause().isEmpty() ? "no cause" : alone.indirect() ? "indirect" : "measured");
         }
         assertThat(kinds).containsExactly("indirect", "measured", "no cause");
@@ -152,8 +150,7 @@ final class CommitVerdictTest {
         assertThat(passing.cause()).contains("m1");
         assertThat(passing.contributors()).isEmpty();
         assertThat(both.cause()).contains("m0");
-        assertThat(both.contributors())
-                .containsExactly("m1");
+        assertThat(both.contributors()).containsExactly("m1");
     }
 
     @Test

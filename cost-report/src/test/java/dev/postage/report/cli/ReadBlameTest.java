@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Resources, upgrades and edits of many methods as causes, with a baseline of version 7. Each test runs its own method of {@code Cart}. */
+/**
+ * Resources, upgrades and edits of many methods as causes, with a baseline of version 7. Each test runs its own method
+ * of {@code Cart}.
+ */
 final class ReadBlameTest extends ReadCommandFixture {
     private static final int TESTS = 11;
     private static final String SETTINGS = "application.yml";

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When growth fails against a baseline of version 7, and which change gets the blame. Forty tests run {@code Cart.add}, and ten also {@code pay}. */
+/**
+ * When growth fails against a baseline of version 7, and which change gets the blame. Forty tests run {@code Cart.add},
+ * and ten also {@code pay}.
+ */
 final class ReadCausesTest extends ReadCommandFixture {
     private static final String CART = """
             class Cart {

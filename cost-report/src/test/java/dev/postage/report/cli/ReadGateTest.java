@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What fails the default gate of a baseline of version 7, what gets a notice, and which method is named. Every test runs both methods of a cart. */
+/**
+ * What fails the default gate of a baseline of version 7, what gets a notice, and which method is named. Every test
+ * runs both methods of a cart.
+ */
 final class ReadGateTest extends ReadCommandFixture {
     private static final String SAME = "kept = null;";
     private static final String HEAVIER = "kept = new Cart();";

@@ -1,17 +1,16 @@
 package dev.postage.report.it;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Files;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code postage compare} settles growth outside the changed code by counting both commits again. */
 @Tag("ci")
@@ -20,9 +19,15 @@ final class CompareRecountIT {
             <project>
               <modelVersion>4.0.0</modelVersion>
               <groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version>
-              <properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
-              <dependencies><dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency></dependencies>
-              <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version></plugin></plugins></build>
+              <properties>
+                <maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target>
+              </properties>
+              <dependencies><dependency>
+                <groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version>
+              </dependency></dependencies>
+              <build><plugins><plugin>
+                <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+              </plugin></plugins></build>
             </project>
             """;
     private static final String GRADLE = """

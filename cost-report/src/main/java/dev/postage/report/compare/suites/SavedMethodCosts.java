@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * What each method cost in each test of a commit. Nobody knows yet which methods and tests the next change will edit, so
  * there can be millions of entries, and they stay text until they are needed.
  *
- * @param rows by module and row: its number of runs, and then an entry for each method and library that it ran, separated by spaces
+ * @param rows by module and row: its number of runs, and then an entry for each method and library that it ran,
+ *     separated by spaces
  */
 public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, String>> rows) {
     private static final List<String> EVENTS = Stream.concat(

@@ -138,7 +138,10 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
         return !saved.isEmpty() && saved.stream().map(CodeDiff::identity).noneMatch(CodeDiff.identity(method)::equals);
     }
 
-    /** The sum of the {@linkplain SavedMethod#cost costs} of a library, or of a method and its overloads; zero if the baseline does not say. */
+    /**
+     * The sum of the {@linkplain SavedMethod#cost costs} of a library, or of a method and its overloads; zero if the
+     * baseline does not say.
+     */
     public Counts costOf(MethodKey method) {
         String name = SourceNames.stable(method.name());
         return classes.getOrDefault(SourceNames.stable(method.className()), List.of()).stream()
@@ -147,7 +150,10 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
                 .reduce(Counts.ZERO, Counts::plus);
     }
 
-    /** What a method cost in all tests, with its callees and the number of its calls; empty if the baseline does not say. */
+    /**
+     * What a method cost in all tests, with its callees and the number of its calls; empty if the baseline does not
+     * say.
+     */
     public Optional<Counts> totalOf(MethodKey stable) {
         String overload = "/" + new Digest().name(stable.descriptor()).shortHex();
         return classes.getOrDefault(stable.className(), List.of()).stream()

@@ -42,7 +42,8 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     }
 
     /**
-     * The numbers that verdicts rest on: its {@link #ENTRIES}, the standard metrics and the {@link #OPERATIONS}. The bytes are an
+     * The numbers that verdicts rest on: its {@link #ENTRIES}, the standard metrics and the {@link #OPERATIONS}. The
+     * bytes are an
      * estimate, which takes each object to be as small as possible and adds the arrays.
      */
     public Counts basis() {

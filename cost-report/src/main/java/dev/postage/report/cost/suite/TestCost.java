@@ -182,7 +182,10 @@ public record TestCost(
                         .anyMatch(metric -> own(available(Phase.STEADY)).extra(metric.key()) > 0);
     }
 
-    /** What each of these methods cost in all its runs, with callees. One that did not run, or was not totalled, is missing. */
+    /**
+     * What each of these methods cost in all its runs, with callees. One that did not run, or was not totalled, is
+     * missing.
+     */
     public Map<MethodKey, MethodCost> costsOf(Predicate<MethodKey> methods) {
         Map<MethodKey, MethodCost> costs = new HashMap<>();
         for (InclusiveCost raw : inclusive()) {

@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 
 /** Puts a {@link ChangedMethod} into words. The results must be escaped before they are printed. */
 public record ChangedMethodWords(ChangedMethod method) {
-    /** As in a stack trace, but without the package. A static initialiser has no cost here, but the lambdas in it do. */
+    /**
+     * As in a stack trace, but without the package. A static initialiser has no cost here, but the lambdas in it do.
+     */
     public String name() {
         return CauseFormatter.name(method.code())
                 .substring(method.code().className().lastIndexOf('.') + 1)

@@ -16,7 +16,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists rows under their causes. The jars of one family are one cause, led by the one that grew most. Not thread-safe. */
+/**
+ * Lists rows under their causes. The jars of one family are one cause, led by the one that grew most. Not thread-safe.
+ */
 final class CauseList {
     private final List<CodeChange> resources;
     private final Map<Object, List<Entry>> groups = new LinkedHashMap<>();

@@ -36,7 +36,9 @@ record ChangeCost(CodeChange change, MethodCost now, Counts growth, Counts mostG
         return now.total().instructions();
     }
 
-    /** Whether its cost is part of another changed method's. A method that is new to the row must have such a caller. */
+    /**
+     * Whether its cost is part of another changed method's. A method that is new to the row must have such a caller.
+     */
     boolean isWithin(ChangeCost caller) {
         return !isLibrary()
                 && !caller.isLibrary()

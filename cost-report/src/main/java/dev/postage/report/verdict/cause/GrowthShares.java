@@ -75,7 +75,9 @@ final class GrowthShares {
                                 .toList()));
     }
 
-    /** The other changes that add to the growth. The unmeasured one does if the unexplained part alone breaks the limit. */
+    /**
+     * The other changes that add to the growth. The unmeasured one does if the unexplained part alone breaks the limit.
+     */
     List<CodeChange> contributors(CodeChange cause, Optional<CodeChange> unmeasured) {
         double rest = growth - outer.stream().mapToDouble(this::added).sum();
         return Stream.concat(

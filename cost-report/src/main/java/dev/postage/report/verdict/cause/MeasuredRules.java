@@ -36,8 +36,7 @@ public final class MeasuredRules implements CauseFinder {
         OTHER_REQUESTS("An endpoint, listener or job that got other requests is not checked, unless even its cheapest "
                 + "request is over the limit. `compare` also checks more SQL or HTTP calls in changed code, by running "
                 + "the tests that both commits have."),
-        TIMING(
-                "Growth is waived if it is in proportion to longer waits in unchanged code. So is the growth of "
+        TIMING("Growth is waived if it is in proportion to longer waits in unchanged code. So is the growth of "
                 + "requests that a few new connections, or another order, can explain."),
         UNKNOWN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
         MOVED_WORK("Only with a saved baseline: growth is waived if the row has taken over another one's work, such as "
@@ -239,7 +238,9 @@ public final class MeasuredRules implements CauseFinder {
                 .or(() -> blameLikeliest(measured, suspects));
     }
 
-    /** A saved baseline cannot be counted again, so weak evidence needs more growth, or a second run of today's code. */
+    /**
+     * A saved baseline cannot be counted again, so weak evidence needs more growth, or a second run of today's code.
+     */
     private Optional<Decision> elsewhereSinceSaving(Case measured) {
         OwnGrowth row = measured.row();
         boolean striking = row.breaksLimitOnOperations() || row.largestGrowth() >= 2;

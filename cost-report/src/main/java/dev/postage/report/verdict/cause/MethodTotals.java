@@ -33,7 +33,8 @@ final class MethodTotals {
     }
 
     /**
-     * The growth of a change in one row. A total that has fallen proves nothing, because the saving may be another row's.
+     * The growth of a change in one row. A total that has fallen proves nothing, because the saving may be another
+     * row's.
      * Only one that has not moved clears the change.
      */
     ChangeCost estimate(CodeChange change, MethodKey key, MethodCost now, OwnGrowth row) {

@@ -48,7 +48,10 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
         return test.cost().row().isRequest() && !test.predatesHandedOver();
     }
 
-    /** Whether it is a request, and even the cheapest one breaks a limit. Neither timing nor further requests can cause that. */
+    /**
+     * Whether it is a request, and even the cheapest one breaks a limit. Neither timing nor further requests can cause
+     * that.
+     */
     public boolean cheapestGrew(LimitCheck check) {
         MetricId metric = check.limit().measure().id();
         long cheapest = test.entry(Phase.STEADY)

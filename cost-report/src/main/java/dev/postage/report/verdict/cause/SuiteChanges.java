@@ -127,7 +127,9 @@ public final class SuiteChanges {
                 .toList();
     }
 
-    /** The likeliest of its linked suspects whose whole effect cannot be measured, such as an initialiser or a library. */
+    /**
+     * The likeliest of its linked suspects whose whole effect cannot be measured, such as an initialiser or a library.
+     */
     Optional<CodeChange> unmeasuredIn(OwnGrowth row) {
         List<CodeChange> ran = ranBy(row);
         return suspectsOf(row, false).stream()

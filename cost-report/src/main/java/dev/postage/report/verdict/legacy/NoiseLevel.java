@@ -3,9 +3,9 @@ package dev.postage.report.verdict.legacy;
 import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.INHERITED_WORK_FACTOR;
 import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
+import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.MODERATE_GROWTH_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.MetricId;
@@ -14,7 +14,6 @@ import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.cause.OwnGrowth;
 import java.util.HashMap;

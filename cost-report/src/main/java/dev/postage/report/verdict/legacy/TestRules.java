@@ -1,15 +1,14 @@
 package dev.postage.report.verdict.legacy;
 
 import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
-import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
-import static dev.postage.report.verdict.legacy.LegacyThresholds.UNLINKED_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.Finding.blameIf;
 import static dev.postage.report.verdict.legacy.Finding.waiveIf;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.UNLINKED_GROWTH_FACTOR;
 
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.Waiver;
@@ -201,7 +200,9 @@ final class TestRules {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether it breaks a limit on allocation, and only default limits on standard metrics, none of which has doubled. */
+    /**
+     * Whether it breaks a limit on allocation, and only default limits on standard metrics, none of which has doubled.
+     */
     private static boolean allocatesSlightlyMore(OwnGrowth test) {
         return (test.breaks(Metric.BLOCKS) || test.breaks(Metric.BYTES))
                 && test.grown().stream()
@@ -211,7 +212,9 @@ final class TestRules {
                 && test.largestGrowth() < 2;
     }
 
-    /** Whether it is an edited method without any call or allocation, which can affect other code only through values. */
+    /**
+     * Whether it is an edited method without any call or allocation, which can affect other code only through values.
+     */
     private boolean callsNothing(CodeChange change) {
         return change.kind() == CodeChange.Kind.CHANGED
                 && !reach.isDeclarative(change)

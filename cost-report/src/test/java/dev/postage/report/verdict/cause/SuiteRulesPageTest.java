@@ -1,17 +1,16 @@
 package dev.postage.report.verdict.cause;
 
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import dev.postage.report.verdict.Waiver;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.verdict.Waiver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
