@@ -12,8 +12,6 @@ import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.accept.Excess;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
  * A new or changed method of the main code, with what it costs including its callees and lambdas.
@@ -49,12 +47,12 @@ public record ChangedMethod(
             return before.filter(old -> old.calls() > 0).isPresent() && after.calls() > 0;
         }
 
-        /** Whether its total has grown by more than one per cent, in any of its three metrics. */
+        /** Whether it has visibly grown: by a statement, a per cent of instructions, or an object in ten calls. */
         public boolean hasGrown() {
             Totals old = before.orElse(new Totals(0, 0, 0, 0));
-            return Stream.<ToLongFunction<Totals>>of(Totals::instructions, Totals::objects, Totals::sqlStatements)
-                    .anyMatch(metric ->
-                            metric.applyAsLong(after) - metric.applyAsLong(old) > metric.applyAsLong(old) / 100);
+            return after.sqlStatements() > old.sqlStatements()
+                    || after.instructions() - old.instructions() > old.instructions() / 100
+                    || after.objects() - old.objects() > Math.max(old.objects() / 100, after.calls() / 10);
         }
 
         /** How much its instructions have grown in total, in per cent; 0 unless it {@link #ranTwice}. */

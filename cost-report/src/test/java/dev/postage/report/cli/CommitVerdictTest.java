@@ -139,18 +139,15 @@ final class CommitVerdictTest {
     }
 
     @Test
-    void aCallerThatCallsNothingNewOnlyPassesOnTheGrowthOfItsCallee() throws Exception {
+    void aCalleeThatCostsMorePerCallAlsoAddsWork() throws Exception {
         MeteredSuite base = new MeteredSuite()
                 .test(SUBJECT, new Row(2_000).runs(0, 1, 1_000).runs(1, 1, 500));
         Row grown = new Row(52_000).runs(0, 1, 51_000).runs(1, 1, 50_500);
 
-        Outcome passing = outcome(judge(base, edited(Edit.SAME_CALLS, Edit.NEW_CALL, grown), Rerun.NONE, false));
-        Outcome both = outcome(judge(base, edited(Edit.NEW_CALL, Edit.NEW_CALL, grown), Rerun.NONE, false));
+        Outcome outcome = outcome(judge(base, edited(Edit.SAME_CALLS, Edit.NEW_CALL, grown), Rerun.NONE, false));
 
-        assertThat(passing.cause()).contains("m1");
-        assertThat(passing.contributors()).isEmpty();
-        assertThat(both.cause()).contains("m0");
-        assertThat(both.contributors()).containsExactly("m1");
+        assertThat(outcome.cause()).contains("m0");
+        assertThat(outcome.contributors()).containsExactly("m1");
     }
 
     @Test

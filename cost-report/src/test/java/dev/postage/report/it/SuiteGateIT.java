@@ -109,6 +109,30 @@ final class SuiteGateIT {
     }
 
     @Test
+    void aBaselineHasEachMethodWithItsCalleesUnlessTheAgentIsToldNotTo() throws Exception {
+        Sources.compile(folder.resolve("crate"), "", Map.of("Crate", """
+                class Crate {
+                    static Object kept;
+                    static void fill() { kept = new byte[1000]; }
+                    static void pack() { fill(); fill(); }
+                    static void test() { pack(); }
+                    public static void main(String[] arguments) { test(); }
+                }
+                """));
+
+        // the estimate of bytes adds 16 for each object to the 1,016 of each array
+        assertThat(baselineOfCrate("on", "")).containsPattern("code Crate pack .* 11 2 2064 1\n");
+        assertThat(baselineOfCrate("off", ",methods=off")).containsPattern("code Crate pack .* 3 0 0\n");
+    }
+
+    private static String baselineOfCrate(String name, String options) throws Exception {
+        SuiteJvm.run(folder, name, "test=Crate#test" + options, List.of("-cp", "crate", "Crate"));
+        CommandLineRun.of(folder, "read", name + ".counts", "--save-baseline", name)
+                .ends(0);
+        return Files.readString(folder.resolve("baselines/" + name + ".tests"));
+    }
+
+    @Test
     void listsDynamicAndGeneratedTests() throws IOException {
         assertThat(json(saving).path("points").findValuesAsText("name"))
                 .contains(

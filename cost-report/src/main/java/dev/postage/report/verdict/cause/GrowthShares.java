@@ -64,7 +64,7 @@ final class GrowthShares {
     Optional<Attribution> measured(Optional<CodeChange> unmeasured) {
         return leader(false)
                 .or(() -> leader(true))
-                .map(leader -> innermost(leader).change())
+                .map(leader -> libraryBelow(leader).orElse(leader).change())
                 .map(cause -> new Attribution(
                         cause,
                         true,
@@ -101,37 +101,21 @@ final class GrowthShares {
                 .or(() -> some.stream().findFirst());
     }
 
-    private ChangeCost innermost(ChangeCost caller) {
-        return grown.stream()
-                .filter(callee -> passesOn(caller, callee))
-                .findFirst()
-                .map(this::innermost)
-                .orElse(caller);
-    }
-
-    /**
-     * Whether a method calls nothing new, and only shows the growth of a change below it. Two methods that add
-     * the same amount must be nested if their sum is far more than the row's growth.
-     */
-    private boolean passesOn(ChangeCost caller, ChangeCost callee) {
+    /** The changed library that accounts for all the growth of a method which calls nothing new. */
+    private Optional<ChangeCost> libraryBelow(ChangeCost caller) {
         if (caller.isLibrary() || caller.change().callsMore()) {
-            return false;
+            return Optional.empty();
         }
-        if (callee.isLibrary()) {
-            return added(callee) >= added(caller);
-        }
-        return callee.change().callsMore()
-                && callee.entries() == callee.entriesBefore()
-                && callee.instructions() < caller.instructions()
-                && Math.abs(added(callee) - added(caller)) <= added(caller) / 10
-                && added(callee) + added(caller) > (1 + ENOUGH) * growth;
+        return grown.stream()
+                .filter(cost -> cost.isLibrary() && added(cost) >= added(caller))
+                .findFirst();
     }
 
     /** A method that is merely called more often has its growth from its caller. */
     private boolean contributes(ChangeCost cost) {
         return added(cost) >= NOTABLE * growth
                 && (cost.costsMorePerCall(metric) || (cost.entriesBefore() == 0 && outer.contains(cost)))
-                && grown.stream().noneMatch(callee -> passesOn(cost, callee));
+                && libraryBelow(cost).isEmpty();
     }
 
     private double added(ChangeCost cost) {

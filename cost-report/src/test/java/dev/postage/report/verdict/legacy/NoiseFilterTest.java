@@ -1,6 +1,6 @@
 package dev.postage.report.verdict.legacy;
 
-import static dev.postage.report.runs.NoiseThresholds.CHANCE_GROWTH_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.CHANCE_GROWTH_PERCENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
