@@ -17,8 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -113,17 +115,18 @@ record MavenTool(Maven maven, Path root, Cleanup cleanup) implements BuildTool {
     /** Replaces the reports with the names of their classes, which tell the extension where to run a class again. */
     private static List<Outcome> takeReports(Path module, Path folder) throws IOException {
         List<Outcome> outcomes = new ArrayList<>();
+        Set<String> classes = new LinkedHashSet<>();
         for (Path report : FileTree.files(folder, "TEST-*.xml")) {
+            // a dynamic test is reported under the display name of its class
+            classes.add(report.getFileName().toString().replaceAll("^TEST-|\\.xml$", ""));
             // TestNG writes reports of its own to a folder below
             XmlFile.root(report).filter(any -> report.getParent().equals(folder)).stream()
                     .flatMap(suite -> XmlFile.children(suite, "testcase").stream())
                     .forEach(test -> outcomes.add(outcome(module, test)));
             Files.delete(report);
         }
-        List<String> classes = outcomes.stream()
-                .flatMap(test -> Stream.of(test.className(), test.className().replaceFirst("\\$.*", "")))
-                .distinct()
-                .toList();
+        outcomes.forEach(test ->
+                classes.addAll(List.of(test.className(), test.className().replaceFirst("\\$.*", ""))));
         Files.write(
                 Files.createDirectories(folder).resolve("classes"),
                 classes,

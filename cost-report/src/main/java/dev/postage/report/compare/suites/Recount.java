@@ -13,6 +13,7 @@ import dev.postage.report.verdict.cause.Rerun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +108,7 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
         if (verdicts.isEmpty()) {
             return reruns;
         }
-        Set<String> classes = classes(scope, verdicts);
+        Set<String> classes = classes(scope, verdicts.values());
         List<String> excluded = scope == Scope.ALL_TESTS
                 ? List.of()
                 : verdicts.values().stream().flatMap(Recount::unshared).toList();
@@ -126,20 +127,23 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
     }
 
     /** Surefire can only leave out a test if it is given the classes. */
-    private Set<String> classes(Scope scope, Map<String, JudgedSuite> verdicts) {
-        return ReportedTest.classesOf(
-                switch (scope) {
-                    case CLASSES ->
-                        verdicts.values().stream()
-                                .flatMap(verdict -> verdict.suspects().stream())
-                                .map(row ->
-                                        new ReportedTest("", row.cost().method().className(), ""))
-                                .toList();
-                    case SHARED_TESTS ->
-                        Stream.concat(first.outcomes().passed().stream(), first.unfinished().stream())
-                                .toList();
-                    case ALL_TESTS -> List.<ReportedTest>of();
-                });
+    private Set<String> classes(Scope scope, Collection<JudgedSuite> verdicts) {
+        return switch (scope) {
+            case CLASSES -> classesOf(verdicts.stream().flatMap(verdict -> verdict.suspects().stream()), List.of());
+            case SHARED_TESTS ->
+                classesOf(
+                        verdicts.stream().flatMap(verdict -> verdict.tests().stream()),
+                        first.outcomes().passed());
+            case ALL_TESTS -> Set.of();
+        };
+    }
+
+    /** The class of a row is not always the one that the build runs, as with a step of Cucumber. */
+    private static Set<String> classesOf(Stream<JudgedTest> rows, Collection<ReportedTest> reported) {
+        Stream<ReportedTest> counted = rows.map(JudgedTest::cost)
+                .filter(row -> row.row().kind() == RowKind.TEST)
+                .map(row -> new ReportedTest("", row.method().className(), ""));
+        return ReportedTest.classesOf(Stream.concat(counted, reported.stream()).toList());
     }
 
     /** It has only the suspects, so that no other row's verdict depends on whether they ran again. */

@@ -4,16 +4,11 @@ import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Renewal;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
-import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.cost.code.Renames;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
@@ -32,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Checks a suite against the limits and the baseline that the user asked for, and saves it as a baseline.
@@ -49,7 +43,6 @@ public record SuiteGate(
         Optional<String> baseline,
         Optional<String> savedBaseline,
         Optional<Boolean> strict) {
-    private static final int MAX_EXAMPLES = 3;
 
     /**
      * Judges the suite. The baseline may be missing only if one is being saved; the result then names none.
@@ -148,13 +141,13 @@ public record SuiteGate(
             if (baseline.isPresent()
                     || savedBaseline.isEmpty()
                     || !ScopedLimit.parse(text).limit().needsBaseline()) {
-                parsed.add(applicable(text, suite));
+                parsed.add(LimitValidator.applicable(text, suite, baseline.isPresent()));
             }
         }
         JudgedSuite judged = new SuiteJudge(recorded, parsed).judge(suite);
         for (JudgedTest test : judged.tests()) {
             for (LimitCheck check : test.checks()) {
-                requireMeasured(check.limit().measure().id(), suite);
+                LimitValidator.requireMeasured(check.limit().measure().id(), suite);
             }
         }
         if (recorded.isPresent() && recorded.get().file().scenarios().isEmpty()) {
@@ -239,64 +232,6 @@ public record SuiteGate(
     public void requireWritable() throws IOException {
         if (savedBaseline.isPresent()) {
             named(savedBaseline.get()).requireWritable();
-        }
-    }
-
-    private ScopedLimit applicable(String text, SuiteCost suite) throws LimitException {
-        ScopedLimit scoped = ScopedLimit.parse(text);
-        Measure measure = scoped.limit().measure();
-        if (scoped.limit().complexity().isPresent()) {
-            throw new LimitException(
-                    text,
-                    "needs the cost at several sizes, which a test suite does not have. Use @MessageCost(sizes = ...) or postage count --sizes");
-        }
-        if (measure.phase() == Phase.RUN) {
-            throw new LimitException(text, "applies to a whole program run. For a test or listener, leave out 'run.'");
-        }
-        if (suite.tests().stream().allMatch(test -> scoped.fitsNone(test.names()))) {
-            requireNotLeftOut(scoped, text, suite);
-            throw new LimitException(text, noMatch(suite));
-        }
-        if (scoped.limit().needsBaseline() && baseline.isEmpty()) {
-            throw new LimitException(text, "limits growth, which needs a baseline. Add --baseline NAME");
-        }
-        return scoped;
-    }
-
-    private static String noMatch(SuiteCost suite) {
-        List<String> requests = suite.tests().stream()
-                .filter(test -> test.method().className().isEmpty())
-                .map(test -> test.names().get(0))
-                .limit(MAX_EXAMPLES)
-                .toList();
-        String name = suite.tests().get(0).names().get(0);
-        return requests.isEmpty()
-                ? "matches no test or listener. For example, the pattern '*" + name.substring(name.lastIndexOf('.'))
-                        + "' matches " + name
-                : "matches no test or request. Use a name that 'postage read --all' lists, such as '"
-                        + String.join("' or '", requests) + "'";
-    }
-
-    private static void requireNotLeftOut(ScopedLimit limit, String text, SuiteCost suite) throws LimitException {
-        for (Map.Entry<MethodKey, String> test : suite.leftOut().entrySet()) {
-            String name = TestCost.nameOf(test.getKey());
-            if (!limit.fitsNone(List.of(name))) {
-                throw new LimitException(
-                        text, "cannot be checked. " + name + " is left out, because " + test.getValue());
-            }
-        }
-    }
-
-    /** Without this, a limit of the command line or of the baseline would take a metric that is absent for zero. */
-    private static void requireMeasured(MetricId metric, SuiteCost suite) throws LimitException {
-        if (!suite.metrics().contains(metric)) {
-            throw new LimitException(
-                    metric.label(),
-                    "needs a metric that the counts files do not have (they have "
-                            + suite.metrics().stream()
-                                    .map(MetricId::displayName)
-                                    .collect(Collectors.joining(", ")) + "). Run the tests again"
-                            + " with the agent option metrics=" + metric.label());
         }
     }
 

@@ -27,26 +27,53 @@ final class GrowthShares {
     private final double allowed;
 
     /** The largest growth first. */
+    private final List<ChangeCost> all;
+
     private final List<ChangeCost> grown;
 
-    /** Those among them that are not part of another changed method. */
+    /** The grown ones that are not part of another changed method. */
     private final List<ChangeCost> outer;
 
     private GrowthShares(OwnGrowth row, LimitCheck check, List<ChangeCost> costs) {
         this.metric = check.limit().measure().id();
         this.growth = row.totalGrowth(check);
         this.allowed = OwnGrowth.allowedGrowth(check) * row.runs();
-        this.grown = costs.stream()
-                .filter(cost -> added(cost) > 0)
+        this.all = costs.stream()
                 .sorted(Comparator.comparingDouble(cost -> -added(cost)))
                 .toList();
+        this.grown = all.stream().filter(cost -> added(cost) > 0).toList();
         this.outer = grown.stream()
                 .filter(cost -> costs.stream().noneMatch(cost::isWithin))
                 .toList();
     }
 
+    /**
+     * Empty unless the changes that a row ran have grown by enough to account for one of its broken limits.
+     *
+     * @param unmeasured the likeliest change to have made unchanged code more expensive
+     */
+    static Optional<Attribution> attribute(OwnGrowth row, List<ChangeCost> costs, Optional<CodeChange> unmeasured) {
+        return of(row, costs)
+                .flatMap(shares -> shares
+                        .cause()
+                        .map(cause -> new Attribution(
+                                cause, true, contributors(row, costs, cause, unmeasured), shares.without(cause)))
+                        .stream())
+                .findFirst();
+    }
+
+    /** The changes besides the cause that add to any of a row's broken limits. */
+    static List<CodeChange> contributors(
+            OwnGrowth row, List<ChangeCost> costs, CodeChange cause, Optional<CodeChange> unmeasured) {
+        return of(row, costs)
+                .flatMap(shares -> shares.contributors(unmeasured))
+                .filter(change -> !change.equals(cause))
+                .distinct()
+                .toList();
+    }
+
     /** One for each broken limit on a metric that methods are measured in, the worst first. */
-    static Stream<GrowthShares> of(OwnGrowth row, List<ChangeCost> costs) {
+    private static Stream<GrowthShares> of(OwnGrowth row, List<ChangeCost> costs) {
         return Severity.ranked(row.grown()).stream()
                 .filter(check -> isMeasured(check.limit().measure().id()) && row.totalGrowth(check) > 0)
                 .map(check -> new GrowthShares(row, check, costs));
@@ -56,36 +83,25 @@ final class GrowthShares {
         return metric instanceof Metric || MethodCost.OPERATIONS.contains(metric.label());
     }
 
-    /**
-     * Empty unless the changes have grown by enough to account for the row's growth.
-     *
-     * @param unmeasured the likeliest change to have made unchanged code more expensive
-     */
-    Optional<Attribution> measured(Optional<CodeChange> unmeasured) {
+    private Optional<CodeChange> cause() {
         return leader(false)
                 .or(() -> leader(true))
-                .map(leader -> libraryBelow(leader).orElse(leader).change())
-                .map(cause -> new Attribution(
-                        cause,
-                        true,
-                        contributors(cause, unmeasured),
-                        grown.stream()
-                                .map(ChangeCost::change)
-                                .filter(change -> !change.equals(cause))
-                                .toList()));
+                .map(leader -> libraryBelow(leader).orElse(leader).change());
     }
 
-    /**
-     * The other changes that add to the growth. The unmeasured one does if the unexplained part alone breaks the limit.
-     */
-    List<CodeChange> contributors(CodeChange cause, Optional<CodeChange> unmeasured) {
+    private List<CodeChange> without(CodeChange cause) {
+        return all.stream()
+                .map(ChangeCost::change)
+                .filter(change -> !change.equals(cause))
+                .toList();
+    }
+
+    /** The unmeasured change is one if the unexplained part of the growth breaks the limit by itself. */
+    private Stream<CodeChange> contributors(Optional<CodeChange> unmeasured) {
         double rest = growth - outer.stream().mapToDouble(this::added).sum();
         return Stream.concat(
-                        grown.stream().filter(this::contributes).map(ChangeCost::change),
-                        rest > Math.max(allowed, NOTABLE * growth) ? unmeasured.stream() : Stream.empty())
-                .filter(change -> !change.equals(cause))
-                .distinct()
-                .toList();
+                grown.stream().filter(this::contributes).map(ChangeCost::change),
+                rest > Math.max(allowed, NOTABLE * growth) ? unmeasured.stream() : Stream.empty());
     }
 
     /** The outermost one that accounts for the growth alone, or else the largest of those that do together. */

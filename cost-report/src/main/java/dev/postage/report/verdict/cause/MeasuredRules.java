@@ -41,12 +41,10 @@ public final class MeasuredRules implements CauseFinder {
         UNKNOWN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
         MOVED_WORK("Only with a saved baseline: growth is waived if the row has taken over another one's work, such as "
                 + "filling a cache. No method that it ran may cost that much more in the whole suite."),
-        CHANGED_CODE(
-                "Growth fails if the changed methods that the row ran, with their callees, grew by at least half as "
-                        + "much in that row. The same goes for a changed library."),
-        ELSEWHERE(
-                "Other growth fails if a change can have reached the row, and it repeats when both commits are counted "
-                        + "again. It never gets a notice.");
+        CHANGED_CODE("Growth fails if the changed methods that the row ran, with their callees, grew by at least "
+                + "half as much in that row. The same goes for a changed library."),
+        ELSEWHERE("Other growth fails if a change can have reached the row, and it repeats when both commits are "
+                + "counted again. It never gets a notice.");
 
         final String description;
 
@@ -100,22 +98,7 @@ public final class MeasuredRules implements CauseFinder {
         OwnGrowth.ofCompared(checked.tests()).stream()
                 .filter(row -> !row.grown().isEmpty())
                 .sorted(Comparator.comparing(OwnGrowth::isRequest))
-                .forEach(row -> {
-                    Case measured = measure(row, size, causes);
-                    Decision decision = Stream.of(Rule.values())
-                            .flatMap(rule -> apply(rule, measured).stream())
-                            .findFirst()
-                            .orElseThrow();
-                    JudgedTest test = decision.waiver()
-                            .map(waiver -> row.test()
-                                    .waived(waiver, base.map(BaseCommit::name).orElse("")))
-                            .orElseGet(() -> row.test()
-                                    .grownBy(decision.cause()
-                                            .map(Attribution::contributors)
-                                            .orElse(List.of())));
-                    judged.put(row.method(), test);
-                    decision.cause().ifPresent(cause -> causes.add(test, cause, measured.costs()));
-                });
+                .forEach(row -> judged.put(row.method(), judge(measure(row, size, causes), causes)));
         return checked.explained(
                 checked.tests().stream()
                         .map(test -> judged.getOrDefault(test.cost().method(), test))
@@ -124,22 +107,35 @@ public final class MeasuredRules implements CauseFinder {
                 List.of());
     }
 
+    /** Waives the row's default limits, or else adds it to its cause. */
+    private JudgedTest judge(Case measured, CauseList causes) {
+        Decision decision = Stream.of(Rule.values())
+                .flatMap(rule -> apply(rule, measured).stream())
+                .findFirst()
+                .orElseThrow();
+        JudgedTest row = measured.row().test();
+        if (decision.waiver().isPresent()) {
+            return row.waived(
+                    decision.waiver().get(), base.map(BaseCommit::name).orElse(""));
+        }
+        JudgedTest grown =
+                row.grownBy(decision.cause().map(Attribution::contributors).orElse(List.of()));
+        decision.cause().ifPresent(cause -> causes.add(grown, cause, measured.costs()));
+        return grown;
+    }
+
     /** The methods of a request inside a test are measured in that test, so the request shares its cause. */
     private Case measure(OwnGrowth row, GrowthSize size, CauseList ofTests) {
         List<ChangeCost> inRow = costs.in(row);
-        Optional<Attribution> cause = attribute(row, inRow)
-                .or(() -> attribute(row, inRow.stream().map(ChangeCost::atMost).toList())
+        Optional<CodeChange> unmeasured = changes.unmeasuredIn(row);
+        Optional<Attribution> cause = GrowthShares.attribute(row, inRow, unmeasured)
+                .or(() -> GrowthShares.attribute(
+                                row, inRow.stream().map(ChangeCost::atMost).toList(), unmeasured)
                         .map(Attribution::asPossible));
         if (cause.isEmpty() && row.isRequest() && row.test().cost().inclusive().isEmpty()) {
             cause = ofTests.measuredAmong(changes.ranBy(row));
         }
         return new Case(row, size, inRow, cause);
-    }
-
-    private Optional<Attribution> attribute(OwnGrowth row, List<ChangeCost> inRow) {
-        return GrowthShares.of(row, inRow)
-                .flatMap(shares -> shares.measured(changes.unmeasuredIn(row)).stream())
-                .findFirst();
     }
 
     /** Names the first of the suspects, none of which is known to account for the growth. */
@@ -149,10 +145,8 @@ public final class MeasuredRules implements CauseFinder {
                 .map(cause -> new Attribution(
                         cause,
                         false,
-                        GrowthShares.of(measured.row(), measured.costs())
-                                .findFirst()
-                                .map(shares -> shares.contributors(cause, changes.unmeasuredIn(measured.row())))
-                                .orElse(List.of()),
+                        GrowthShares.contributors(
+                                measured.row(), measured.costs(), cause, changes.unmeasuredIn(measured.row())),
                         suspects.subList(1, suspects.size()))));
     }
 
