@@ -111,6 +111,11 @@ public final class WideLimits {
                 .orElse(check);
     }
 
+    /** Waives the row's strict limits on allocation if it trades memory for speed, so that a gain gets no notice. */
+    public static JudgedTest waiveTrade(JudgedTest row) {
+        return row.waivedIf(check -> buysSpeed(row, check), Waiver.BUYS_SPEED);
+    }
+
     /** A cache or an index is no regression if it saves an instruction for each byte that it adds. */
     private static boolean buysSpeed(JudgedTest test, LimitCheck check) {
         MetricId metric = check.limit().measure().id();

@@ -97,6 +97,16 @@ final class ReadMeasuredTest extends ReadCommandFixture {
     }
 
     @Test
+    void aLargeGainThatTakesSomeMemoryGetsNoNotice() throws IOException {
+        save(suite().test("a", new Row(900_000).allocating(1_000).runs(0, 1, 890_000)));
+        MeteredSuite faster = edited(Edit.NEW_CALL)
+                .test("a", new Row(20_000).allocating(9_000).runs(0, 1, 10_000));
+
+        assertThat(check(0, faster)).contains("trades memory").doesNotContain("Notices");
+        check(3, faster, "--strict");
+    }
+
+    @Test
     void aCacheThatAnotherTestNowFillsIsNoGrowth() throws IOException {
         save(suite().test("a", calling(0, 100)).test("b", calling(0, 50_000)));
 

@@ -14,19 +14,18 @@ import java.util.stream.Stream;
 
 /** Decides whether the growth of an endpoint, listener or job counts. */
 final class RequestRules {
-    /** The rules in the order in which they are tried. The manual's table is generated from them. */
-    enum Rule {
-        EDITED("Waives a row that ran edited test code."),
-        CONFIRMED_CHANGE("Counts growth beyond the noise of the requests if the row ran a change."),
-        CHANGED_DECLARATION("Counts growth beyond that noise if the row uses a changed declaration."),
-        INDIRECT_CHANGE("Counts striking growth after an indirect change, such as one to set-up code."),
-        CHANGED_RESOURCE("Counts striking growth, or large growth beyond the noise, after a resource has changed.");
-
-        final String description;
-
-        Rule(String description) {
-            this.description = description;
-        }
+    /** The rules in the order in which they are tried. */
+    private enum Rule {
+        /** Waives a row that ran edited test code. */
+        EDITED,
+        /** Counts growth beyond the noise of the requests if the row ran a change. */
+        CONFIRMED_CHANGE,
+        /** Counts growth beyond that noise if the row uses a changed declaration. */
+        CHANGED_DECLARATION,
+        /** Counts striking growth after an indirect change, such as one to set-up code. */
+        INDIRECT_CHANGE,
+        /** Counts striking growth, or large growth beyond the noise, after a resource has changed. */
+        CHANGED_RESOURCE
     }
 
     private final Evidence evidence;

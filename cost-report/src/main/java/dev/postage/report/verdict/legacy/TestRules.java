@@ -25,32 +25,42 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides whether the growth of a test counts. {@code docs/results/suites.md} has the trials of the rules. */
+/** Decides whether the growth of a test counts. */
 final class TestRules {
-    /** The rules in the order in which they are tried. The manual's table is generated from them. */
-    enum Rule {
-        REPAIRED("Waives a test that failed when the baseline was saved, and so did only part of its work."),
-        CHANGED_DATA("Waives a test whose data has changed, because a larger input is no regression."),
-        UNKNOWN_CODE("Counts growth without naming a cause if the code is unknown or an argument has changed."),
-        POLLING("Waives growth that is in proportion to longer waits for a server or in unchanged code."),
-        OUTGREW_EDIT("Counts hundredfold growth of an edited test that ran changed code."),
-        OUTGREW_EDIT_LEGACY("Below baseline version 6, also counts that growth if only a declaration changed."),
-        EDITED("Waives a test that has itself been edited."),
-        STRAY_OBJECTS("Waives a few more objects after an edit that allocates nothing and calls nothing."),
-        CONFIRMED_CHANGE("Counts growth if the test ran a change whose own cost or other tests confirm it."),
-        NEW_WORK("Counts large growth of a test that ran a change, unless another test has shed that work."),
-        BEYOND_NOISE("Counts growth far beyond the noise of the run if the test ran a change."),
-        LONE_OUTLIER("Waives the only test that grew among many that ran no change, unless it grew tenfold."),
-        CHANGED_DECLARATION("Counts growth far beyond the noise if the test uses a changed declaration."),
-        INDIRECT_CHANGE("Counts a doubled cost after an indirect change, such as one to set-up code."),
-        SHARED_STATE("Counts tenfold growth if the test reads state that changed code may have written."),
-        CHANGED_RESOURCE("Counts more operations, or large growth far beyond the noise, after a resource has changed.");
-
-        final String description;
-
-        Rule(String description) {
-            this.description = description;
-        }
+    /** The rules in the order in which they are tried. */
+    private enum Rule {
+        /** Waives a test that failed when the baseline was saved, and so did only part of its work. */
+        REPAIRED,
+        /** Waives a test whose data has changed, because a larger input is no regression. */
+        CHANGED_DATA,
+        /** Counts growth without naming a cause if the code is unknown or an argument has changed. */
+        UNKNOWN_CODE,
+        /** Waives growth that is in proportion to longer waits for a server or in unchanged code. */
+        POLLING,
+        /** Counts hundredfold growth of an edited test that ran changed code. */
+        OUTGREW_EDIT,
+        /** Below baseline version 6, also counts that growth if only a declaration changed. */
+        OUTGREW_EDIT_LEGACY,
+        /** Waives a test that has itself been edited. */
+        EDITED,
+        /** Waives a few more objects after an edit that allocates nothing and calls nothing. */
+        STRAY_OBJECTS,
+        /** Counts growth if the test ran a change whose own cost or other tests confirm it. */
+        CONFIRMED_CHANGE,
+        /** Counts large growth of a test that ran a change, unless another test has shed that work. */
+        NEW_WORK,
+        /** Counts growth far beyond the noise of the run if the test ran a change. */
+        BEYOND_NOISE,
+        /** Waives the only test that grew among many that ran no change, unless it grew tenfold. */
+        LONE_OUTLIER,
+        /** Counts growth far beyond the noise if the test uses a changed declaration. */
+        CHANGED_DECLARATION,
+        /** Counts a doubled cost after an indirect change, such as one to set-up code. */
+        INDIRECT_CHANGE,
+        /** Counts tenfold growth if the test reads state that changed code may have written. */
+        SHARED_STATE,
+        /** Counts more operations, or large growth far beyond the noise, after a resource has changed. */
+        CHANGED_RESOURCE
     }
 
     private final Evidence evidence;

@@ -58,7 +58,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Optiona
         CauseFinder rules = baseline.format().judgedByMethods()
                 ? new MeasuredRules(changes, marked, base, rerun, strict)
                 : new LegacyRules(changes, checked);
-        JudgedSuite notable = strict ? marked : marked.map(GateRule::withoutTrifles);
+        JudgedSuite notable = strict ? marked : marked.map(this::withoutTrifles);
         JudgedSuite small = rules.explain(notable.map(rerun::clear), GrowthSize.SMALL);
         if (strict && !baseline.format().hasWideLimits()) {
             return small;
@@ -70,8 +70,10 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Optiona
     }
 
     /** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */
-    private static JudgedTest withoutTrifles(JudgedTest row) {
-        return row.with(row.checks().stream().filter(check -> !isTrifle(check)).toList());
+    private JudgedTest withoutTrifles(JudgedTest row) {
+        JudgedTest notable =
+                row.with(row.checks().stream().filter(check -> !isTrifle(check)).toList());
+        return baseline.format().judgedByMethods() ? WideLimits.waiveTrade(notable) : notable;
     }
 
     private static boolean isTrifle(LimitCheck check) {
