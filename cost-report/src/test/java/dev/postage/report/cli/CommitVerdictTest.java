@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How a comparison of two commits judges a test, from what each method cost in it on both sides. */
 final class CommitVerdictTest {
     private static final int CASES = 150;
+    private static final List<Edit> EDITS = List.of(Edit.NONE, Edit.SAME_CALLS, Edit.NEW_CALL);
     private static final String SUBJECT = "subject";
 
     @TempDir
@@ -51,7 +52,7 @@ final class CommitVerdictTest {
         Random random = new Random(20270101);
         Set<String> kinds = new TreeSet<>();
         for (int i = 0; i < CASES; i++) {
-            List<Edit> edits = Stream.generate(() -> Edit.values()[random.nextInt(3)])
+            List<Edit> edits = Stream.generate(() -> EDITS.get(random.nextInt(EDITS.size())))
                     .limit(MeteredSuite.METHODS)
                     .toList();
             long seed = random.nextLong();
