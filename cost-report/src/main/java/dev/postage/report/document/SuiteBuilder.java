@@ -100,7 +100,8 @@ final class SuiteBuilder {
                 Optional.of(true)
                         .filter(any ->
                                 cost.row().kind() == RowKind.TEST && cost.row().handsOver()),
-                test.contributors().stream().map(ChangedCode::of).toList());
+                test.contributors().stream().map(ChangedCode::of).toList(),
+                test.causeOnlyCalls() ? Optional.of(true) : Optional.empty());
     }
 
     private static TestSuite.Recorded oneTime(TestCost cost, TestDetails details) {

@@ -96,6 +96,7 @@ public record TestSuite(
      * @param continued present and true in the difference of two snapshots, if the lowest and highest costs may be from before it
      * @param handsOver present and true if it is a test whose cost includes work on other threads
      * @param contributors the changes that visibly add to its growth, if it ran several
+     * @param causeOnlyCalls present and true if all of its cause's growth is that of a contributor
      */
     public record Test(
             String name,
@@ -112,7 +113,8 @@ public record TestSuite(
             Optional<Request> request,
             Optional<Boolean> continued,
             Optional<Boolean> handsOver,
-            @OmittedIfEmpty List<ChangedCode> contributors) {}
+            @OmittedIfEmpty List<ChangedCode> contributors,
+            Optional<Boolean> causeOnlyCalls) {}
 
     /**
      * What a row of requests stands for.

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param checks the limits of the command line that match it, then the default limits
  * @param edited whether it ran test code or read test data that has changed since the baseline, even if it did not grow
  * @param contributors the changes that visibly add to its growth, if it ran several
+ * @param causeOnlyCalls whether all of its cause's growth is that of a contributor
  */
 public record JudgedTest(
         TestCost cost,
@@ -33,7 +34,8 @@ public record JudgedTest(
         Optional<SavedSuite.Entry> laterBefore,
         List<LimitCheck> checks,
         boolean edited,
-        List<CodeChange> contributors) {
+        List<CodeChange> contributors,
+        boolean causeOnlyCalls) {
 
     /** A test that is not known to have been edited. */
     public JudgedTest(
@@ -41,7 +43,7 @@ public record JudgedTest(
             Optional<SavedSuite.Entry> firstBefore,
             Optional<SavedSuite.Entry> laterBefore,
             List<LimitCheck> checks) {
-        this(cost, firstBefore, laterBefore, checks, false, List.of());
+        this(cost, firstBefore, laterBefore, checks, false, List.of(), false);
     }
 
     /** Looks the test up in the baseline, without checking anything yet. */
@@ -187,16 +189,16 @@ public record JudgedTest(
 
     /** The same test, marked as edited. */
     public JudgedTest asEdited() {
-        return new JudgedTest(cost, firstBefore, laterBefore, checks, true, contributors);
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, true, contributors, causeOnlyCalls);
     }
 
     /** The same test with these contributors. */
-    public JudgedTest grownBy(List<CodeChange> changes) {
-        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes);
+    public JudgedTest grownBy(List<CodeChange> changes, boolean onlyCalls) {
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes, onlyCalls);
     }
 
     public JudgedTest with(List<LimitCheck> others) {
-        return new JudgedTest(cost, firstBefore, laterBefore, others, edited, contributors);
+        return new JudgedTest(cost, firstBefore, laterBefore, others, edited, contributors, causeOnlyCalls);
     }
 
     /** The metrics whose growth is limited but which the test's entry in the baseline did not measure. */

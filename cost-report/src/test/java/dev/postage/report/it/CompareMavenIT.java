@@ -327,6 +327,18 @@ final class CompareMavenIT {
     }
 
     @Test
+    void acceptsTheGrowthOfAMethodWhoseCallerWasOnlyEdited() throws Exception {
+        String shelf = "package tool; class Shelf { static String fill() { Till.add(); return \"%s\"; } }";
+        shop.write("tool/src/main/java/tool/Shelf.java", shelf.formatted("red"));
+        shop.test("tool", "test", "TillTest", "for (int i = 0; i < 99; i++) Shelf.fill();");
+        shop.commit();
+        shop.commitOnBranch("Postage-Accept: tool.Till#add +99000%");
+        shop.till("tool", 1_000);
+        shop.write("tool/src/main/java/tool/Shelf.java", shelf.formatted("blue"));
+        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 accepted");
+    }
+
+    @Test
     void acceptsNoLibraryUpgradeAlongWithAMethod() throws Exception {
         useLibrary(1, "text.isEmpty()");
         shop.test("tool", "test", "TillTest", "for (int i = 0; i < 99; i++) { Till.add(); sku.Sku.valid(\"ab\"); }");

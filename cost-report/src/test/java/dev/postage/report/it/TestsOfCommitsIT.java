@@ -36,12 +36,16 @@ final class TestsOfCommitsIT {
             </project>
             """;
 
-    /** The work comes after the delay, so a test that is cut short never sees it. */
+    /**
+     * The work comes after the delay, so a test that is cut short never sees it. Searching the class path depends on
+     * the names of temporary files, so it is one-time work.
+     */
     private static final String TILL = """
             class Till {
+                static final boolean COUNTED = ClassLoader.getSystemResource("dev/postage/agent/CostAgent.class") != null;
                 static Object kept;
                 static void add() throws Exception {
-                    if (ClassLoader.getSystemResource("dev/postage/agent/CostAgent.class") != null) Thread.sleep(2100);
+                    if (COUNTED) Thread.sleep(2100);
                     for (int i = 0; i < %d; i++) kept = new int[4];
                 }
             }
@@ -85,7 +89,7 @@ final class TestsOfCommitsIT {
         writeTills(1_000_000);
         CommandLineRun grown = compare().ends(3);
         assertThat(grown.err()).contains("reusing the counts of HEAD from the cache");
-        assertThat(grown.out()).contains("Till.add(Till.java:5)", "6 fail");
+        assertThat(grown.out()).contains("Till.add(Till.java:6)", "6 fail");
     }
 
     @Test

@@ -25,7 +25,8 @@ final class LimitValidator {
         if (scoped.limit().complexity().isPresent()) {
             throw new LimitException(
                     text,
-                    "needs the cost at several sizes, which a test suite does not have. Use @MessageCost(sizes = ...) or postage count --sizes");
+                    "needs the cost at several sizes, which a test suite does not have."
+                            + " Use @MessageCost(sizes = ...) or postage count --sizes");
         }
         if (measure.phase() == Phase.RUN) {
             throw new LimitException(text, "applies to a whole program run. For a test or listener, leave out 'run.'");

@@ -57,7 +57,11 @@ final class GrowthShares {
                 .flatMap(shares -> shares
                         .cause()
                         .map(cause -> new Attribution(
-                                cause, true, contributors(row, costs, cause, unmeasured), shares.without(cause)))
+                                cause,
+                                true,
+                                contributors(row, costs, cause, unmeasured),
+                                shares.without(cause),
+                                of(row, costs).allMatch(each -> each.onlyCalls(cause))))
                         .stream())
                 .findFirst();
     }
@@ -87,6 +91,15 @@ final class GrowthShares {
         return leader(false)
                 .or(() -> leader(true))
                 .map(leader -> libraryBelow(leader).orElse(leader).change());
+    }
+
+    private boolean onlyCalls(CodeChange cause) {
+        return grown.stream()
+                .filter(caller -> caller.change().equals(cause))
+                .allMatch(caller -> grown.stream()
+                        .anyMatch(callee -> callee.isWithin(caller)
+                                && contributes(callee)
+                                && added(caller) - added(callee) < NOTABLE * growth));
     }
 
     private List<CodeChange> without(CodeChange cause) {

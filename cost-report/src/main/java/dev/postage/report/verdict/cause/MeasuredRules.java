@@ -118,8 +118,9 @@ public final class MeasuredRules implements CauseFinder {
             return row.waived(
                     decision.waiver().get(), base.map(BaseCommit::name).orElse(""));
         }
-        JudgedTest grown =
-                row.grownBy(decision.cause().map(Attribution::contributors).orElse(List.of()));
+        JudgedTest grown = decision.cause()
+                .map(cause -> row.grownBy(cause.contributors(), cause.onlyCalls()))
+                .orElse(row);
         decision.cause().ifPresent(cause -> causes.add(grown, cause, measured.costs()));
         return grown;
     }
@@ -147,7 +148,8 @@ public final class MeasuredRules implements CauseFinder {
                         false,
                         GrowthShares.contributors(
                                 measured.row(), measured.costs(), cause, changes.unmeasuredIn(measured.row())),
-                        suspects.subList(1, suspects.size()))));
+                        suspects.subList(1, suspects.size()),
+                        /* onlyCalls= */ false)));
     }
 
     private Optional<Decision> apply(Rule rule, Case measured) {

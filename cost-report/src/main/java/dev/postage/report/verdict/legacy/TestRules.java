@@ -105,8 +105,7 @@ final class TestRules {
             case REPAIRED -> waiveIf(evidence.changes().isRepaired(test), Waiver.REPAIRED);
             case CHANGED_DATA -> waiveIf(evidence.changes().hasOtherData(test), Waiver.OTHER_DATA);
             case UNKNOWN_CODE ->
-                Optional.of(Finding.CAUSE_UNKNOWN)
-                        .filter(any -> !evidence.changes().hasKnownCode(test));
+                evidence.changes().hasKnownCode(test) ? Optional.empty() : Optional.of(Finding.CAUSE_UNKNOWN);
             case POLLING -> waiveIf(onlyPolledLonger(test), Waiver.POLLING);
             case OUTGREW_EDIT -> blameIf(outgrewItsEdit(test), ran);
             case OUTGREW_EDIT_LEGACY ->

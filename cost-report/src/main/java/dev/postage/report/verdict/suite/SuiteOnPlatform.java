@@ -97,7 +97,8 @@ final class SuiteOnPlatform {
                 compared.laterBefore(),
                 judged.checks(),
                 judged.edited(),
-                judged.contributors());
+                judged.contributors(),
+                judged.causeOnlyCalls());
     }
 
     private Optional<EntryOnPlatform> onPlatform(JudgedTest row, Phase phase) {
