@@ -92,6 +92,9 @@ public abstract class PostageHooks {
     /** Notes a file: a {@code String}, a {@code Path}, or a {@code ZipEntry} whose opener is its {@code ZipFile}. */
     protected abstract void opens(Object opener, Object file);
 
+    /** Notes a {@code Reference} that is about to enter a {@code ReferenceQueue}. */
+    protected abstract void enqueues(Object queue, Object reference);
+
     /** See {@link PostageDeliveries#beginMeasurement}. */
     protected abstract void beginMeasurement(String options);
 

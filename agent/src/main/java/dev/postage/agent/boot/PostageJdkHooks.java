@@ -20,6 +20,9 @@ public final class PostageJdkHooks {
     /** Whether the files that the program opens are noted; to be set before counting begins. */
     public static boolean notesFiles;
 
+    /** Whether the queues of weak maps are noted; to be set before counting begins. */
+    public static boolean notesQueues;
+
     private PostageJdkHooks() {}
 
     /**
@@ -60,6 +63,19 @@ public final class PostageJdkHooks {
         PostageThread state = PostageThreads.mute();
         try {
             PostageThreads.hooks.opens(opener, file);
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
+    /** Notes a reference that is about to be enqueued, if {@link #notesQueues} is set. */
+    public static void enqueues(Object queue, Object reference) {
+        if (!notesQueues || PostageThreads.hooks == null) {
+            return;
+        }
+        PostageThread state = PostageThreads.mute();
+        try {
+            PostageThreads.hooks.enqueues(queue, reference);
         } finally {
             PostageThreads.unmute(state);
         }

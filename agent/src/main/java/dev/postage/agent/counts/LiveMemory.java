@@ -23,6 +23,11 @@ public record LiveMemory(List<Type> types, Optional<Size> direct) {
     /** The name of an entry among the types that repeats the interned strings, including the bytes of their arrays. */
     public static final String INTERNED = "(interned strings)";
 
+    /**
+     * The name of an entry for the stale entries of weak maps and what only they hold, which no other type includes.
+     */
+    public static final String STALE = "(stale entries)";
+
     public LiveMemory {
         types = List.copyOf(types);
     }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -37,6 +38,12 @@ public final class LiveMemoryRecorder {
     private boolean due;
     private Optional<HeapSample> sample = Optional.empty();
     private String problem = "";
+
+    private final StaleEntries stale = new StaleEntries();
+    private Map<String, Long> staleEntries = Map.of();
+
+    /** The sample from before the stale entries were released; empty if there were none. */
+    private Optional<HeapSample> withStale = Optional.empty();
 
     /** Null until the first measurement. They can only be read once. */
     private List<String> literals;
@@ -65,6 +72,11 @@ public final class LiveMemoryRecorder {
         }
     }
 
+    /** Must be told of each reference that is enqueued, also during a measurement. */
+    public StaleEntries staleEntries() {
+        return stale;
+    }
+
     /** A delivery has ended, counted from 1, and the counters have been copied. */
     public synchronized void afterDelivery(long delivery) {
         if (delivery == lastDelivery) {
@@ -83,6 +95,7 @@ public final class LiveMemoryRecorder {
     public synchronized void now() {
         due = on;
         sample = Optional.empty();
+        withStale = Optional.empty();
         problem = "";
         measure(List.of());
     }
@@ -94,8 +107,11 @@ public final class LiveMemoryRecorder {
         due = false;
         try {
             literals = literals == null ? OwnConstants.interned() : literals;
-            for (int i = 0; i < ATTEMPTS && sample.isEmpty(); i++) {
-                sample = attempt(copies);
+            sample = take(copies);
+            staleEntries = stale.release();
+            if (sample.isPresent() && !staleEntries.isEmpty()) {
+                withStale = sample;
+                sample = take(copies);
             }
             if (sample.isEmpty()) {
                 problem = "Other threads kept starting or ending while the agent examined the heap.";
@@ -118,6 +134,15 @@ public final class LiveMemoryRecorder {
         // the JVM refuses to replace a file
         Files.deleteIfExists(file);
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).dumpHeap(file.toString(), true);
+    }
+
+    /** Empty if the agent's own objects keep changing. */
+    private Optional<HeapSample> take(List<?> copies) throws ReflectiveOperationException {
+        Optional<HeapSample> taken = Optional.empty();
+        for (int i = 0; i < ATTEMPTS && taken.isEmpty(); i++) {
+            taken = attempt(copies);
+        }
+        return taken;
     }
 
     private Optional<HeapSample> attempt(List<?> copies) throws ReflectiveOperationException {
@@ -152,7 +177,11 @@ public final class LiveMemoryRecorder {
         if (memory.direct().isEmpty()) {
             uncounted.add(new CountedMetric(LiveMemory.DIRECT, "The class jdk.internal.misc.Unsafe is excluded."));
         }
-        return Optional.of(memory);
+        return Optional.of(
+                withStale.isPresent()
+                        ? StaleEntries.setApart(
+                                staleEntries, memory, withStale.get().ofProgram())
+                        : memory);
     }
 
     private static Optional<LiveMemory> failed(String reason, List<CountedMetric> uncounted) {

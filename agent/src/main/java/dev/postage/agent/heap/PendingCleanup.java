@@ -82,11 +82,11 @@ final class PendingCleanup {
         return holder == null ? null : read(holder, holder.getClass(), "task");
     }
 
-    private static Object read(Object object, Class<?> declaring, String field) {
+    static Object read(Object object, Class<?> declaring, String field) {
         return UNSAFE.getReferenceVolatile(object, UNSAFE.objectFieldOffset(declaring, field));
     }
 
-    private static Thread[] threads() {
+    static Thread[] threads() {
         ThreadGroup root = Thread.currentThread().getThreadGroup();
         while (root.getParent() != null) {
             root = root.getParent();

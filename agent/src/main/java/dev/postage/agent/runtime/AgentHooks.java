@@ -231,6 +231,11 @@ public final class AgentHooks extends PostageHooks {
     }
 
     @Override
+    protected void enqueues(Object queue, Object reference) {
+        memory.staleEntries().enqueues(queue, reference);
+    }
+
+    @Override
     protected void beginMeasurement(String options) {
         shared.begin(options);
     }

@@ -17,7 +17,9 @@ final class EntryFactory {
     static Recorded of(Cost cost) {
         boolean varies = cost.scenario().expectation() == Expectation.VARIES
                 && cost.repeats().size() > 1;
-        Fingerprint conditions = cost.runs().fingerprint();
+        Fingerprint conditions = EntryRules.retains(cost.figures())
+                ? cost.runs().fingerprint().with(Map.of(EntryRules.WITHOUT_STALE, "true"))
+                : cost.runs().fingerprint();
         return new Recorded(
                 cost.figures(),
                 Recorded.CoverageSize.of(cost.runs()),

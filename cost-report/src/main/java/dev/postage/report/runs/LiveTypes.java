@@ -31,7 +31,7 @@ record LiveTypes(Map<String, Size> sizes) {
         Map<String, Size> sizes = new HashMap<>();
         for (LiveMemory.Type type : memory.types()) {
             String name = GeneratedClassNames.normalised(sourceName(type.name()));
-            if (!HARNESS.matcher(name).lookingAt()) {
+            if (!HARNESS.matcher(name).lookingAt() && !name.equals(LiveMemory.STALE)) {
                 sizes.merge(name, type.size(), LiveTypes::sum);
             }
         }

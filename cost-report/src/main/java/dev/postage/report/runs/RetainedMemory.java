@@ -3,6 +3,7 @@ package dev.postage.report.runs;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,11 +18,16 @@ public final class RetainedMemory {
     /** Follows the name of an item whose growth slows down, as that of a bounded cache does. */
     public static final String LEVELS_OFF = " (levels off)";
 
+    /** The tables of weak maps and thread-local variables, which stale entries enlarge too. */
+    private static final List<String> WEAK_TABLES =
+            List.of("java.util.WeakHashMap$Entry[]", "java.lang.ThreadLocal$ThreadLocalMap$Entry[]");
+
     private final Run smaller;
     private final LiveTypes before;
     private final LiveTypes after;
     private final Optional<LiveTypes> beyond;
     private final long messages;
+    private final Growth stale;
     private final SortedMap<String, Long> values = new TreeMap<>();
 
     private RetainedMemory(Run smaller, Run larger, Optional<Run> further) {
@@ -31,7 +37,8 @@ public final class RetainedMemory {
         this.beyond =
                 further.flatMap(Run::live).map(LiveTypes::of).map(types -> types.withoutStringsInternedSince(before));
         this.messages = larger.n() - smaller.n();
-        after.sizes().keySet().forEach(this::add);
+        this.stale = Growth.between(stale(smaller), stale(larger), messages, false);
+        after.sizes().keySet().stream().filter(type -> !isEnlargedByStale(type)).forEach(this::add);
         direct(smaller).ifPresent(from -> direct(larger).ifPresent(to -> addDirect(from, to)));
     }
 
@@ -62,6 +69,46 @@ public final class RetainedMemory {
                 .toList();
     }
 
+    /** What stale entries of weak maps would add to the retained metrics over {@link RunSet#messages()}. */
+    public static Counts ofStaleEntries(RunSet runs) {
+        if (labels(runs).isEmpty()) {
+            return Counts.ZERO;
+        }
+        RetainedMemory memory = new RetainedMemory(runs.lower(), runs.upper(), Optional.empty());
+        Size stale = memory.stale.retained(true);
+        long tables = WEAK_TABLES.stream()
+                .filter(memory::isEnlargedByStale)
+                .mapToLong(type -> memory.growth(type).retained(true).bytes())
+                .sum();
+        return memory.stale.addsObjects()
+                ? new Counts(
+                        0,
+                        0,
+                        0,
+                        new TreeMap<>(
+                                Map.of(LiveMemory.OBJECTS, stale.objects(), LiveMemory.BYTES, stale.bytes() + tables)))
+                : Counts.ZERO;
+    }
+
+    private static Size stale(Run run) {
+        return run.live().orElseThrow().types().stream()
+                .filter(type -> type.name().equals(LiveMemory.STALE))
+                .map(LiveMemory.Type::size)
+                .findFirst()
+                .orElse(LiveTypes.NONE);
+    }
+
+    private boolean isEnlargedByStale(String type) {
+        return WEAK_TABLES.contains(type)
+                && stale.addsObjects()
+                && !growth(type).addsObjects()
+                && !growth(type.replace("[]", "")).addsObjects();
+    }
+
+    private Growth growth(String type) {
+        return Growth.between(before.of(type), after.of(type), messages, LiveTypes.isCommon(type));
+    }
+
     private static List<Run> withLiveMemory(List<Run> runs) {
         return runs.stream().filter(run -> run.live().isPresent()).toList();
     }
@@ -71,7 +118,7 @@ public final class RetainedMemory {
     }
 
     private void add(String type) {
-        Growth growth = Growth.between(before.of(type), after.of(type), messages, LiveTypes.isCommon(type));
+        Growth growth = growth(type);
         Size retained = growth.retained(LiveTypes.hasVariableSize(type));
         if (!retained.equals(LiveTypes.NONE)) {
             String item = levelsOff(type, growth) ? type + LEVELS_OFF : type;

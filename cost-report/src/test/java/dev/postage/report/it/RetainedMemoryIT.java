@@ -6,8 +6,10 @@ import dev.postage.agent.counts.LiveMemory;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.TestedJava;
 import dev.postage.report.launch.programs.Hoard;
+import dev.postage.report.launch.programs.WeaklyCached;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
+import dev.postage.report.runs.RetainedMemory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -56,6 +58,28 @@ final class RetainedMemoryIT {
                 .isEqualTo(102_400)
                 .isEqualTo(directBytes(larger) - directBytes(smaller));
         assertThat(cost.runs().cold().live()).isEmpty();
+    }
+
+    @Test
+    void leavesOutTheStaleEntriesOfWeakMapsAndThreadLocalVariables() throws IOException {
+        String program = WeaklyCached.class.getName();
+        List<String> words = List.of(
+                "--at=1,200,400",
+                "--varies",
+                "--java=" + TestedJava.home(),
+                "--",
+                "-cp",
+                CLASSES,
+                program,
+                "{n}",
+                "leak");
+
+        Cost cost = Measurement.of(folder, words).ends(0).cost();
+
+        assertThat(Items.of(cost.figures().steady(), LiveMemory.BYTES)).isEqualTo(Map.of(program + "$Kept", 3_200L));
+        // for each message, two entries and three arrays
+        assertThat(RetainedMemory.ofStaleEntries(cost.runs()).extra(LiveMemory.OBJECTS))
+                .isEqualTo(1_000);
     }
 
     private Cost measure() throws IOException {

@@ -153,6 +153,15 @@ public final class JdkHooks {
         }
     }
 
+    /** Stack: unchanged. Reports the queue and the reference, if the method is the one that enqueues it. */
+    static void reportEnqueuing(MethodVisitor mv, String className, String name) {
+        if (name.equals("enqueue") && className.equals("java/lang/ref/ReferenceQueue")) {
+            mv.visitVarInsn(Opcodes.ALOAD, 0); // queue
+            mv.visitVarInsn(Opcodes.ALOAD, 1); // queue, reference
+            CounterCalls.call(mv, HOOKS, "enqueues", "(Ljava/lang/Object;Ljava/lang/Object;)V"); // (empty)
+        }
+    }
+
     /** Whether the method is the last one that the JVM calls on a thread. */
     static boolean endsThread(String className, String name, String descriptor) {
         return className.equals("java/lang/Thread") && name.equals("exit") && descriptor.equals("()V");

@@ -240,6 +240,7 @@ public final class MethodCallbacks {
         if (JdkHooks.filtersMethods(context.className(), name, descriptor)) {
             JdkHooks.orderMethods(mv);
         }
+        JdkHooks.reportEnqueuing(mv, context.className(), name);
         if (context.findsTests()) {
             JdkHooks.reportOpening(mv, context.className(), name, descriptor);
         }
