@@ -4,6 +4,7 @@ import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.LocaleCheck;
 import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.TempFolder;
 import dev.postage.report.verdict.ExitCode;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -34,11 +35,11 @@ public final class Main {
         Thread command = Thread.currentThread();
         CountDownLatch written = new CountDownLatch(1);
         Thread stop = new Thread(
-                () -> {
+                () -> TempFolder.keepDuring(() -> {
                     command.interrupt();
                     cleanup.close();
                     await(written);
-                },
+                }),
                 "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         int code;

@@ -2,6 +2,7 @@ package dev.postage.report.launch;
 
 import dev.postage.report.files.FolderLock;
 import dev.postage.report.files.PrivateFolder;
+import dev.postage.report.launch.process.OrphanKiller;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -14,16 +15,22 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Creates temporary folders that are deleted when the command ends. If a command is killed, the same user's next
- * command deletes its folders.
+ * Creates temporary folders that are deleted when the command ends. If a command is killed, the {@link OrphanKiller}
+ * deletes its folders, or else the same user's next command does.
  */
 public final class TempFolder {
     private static final String PREFIX = "postage-";
     private static final int RANDOM_BYTES = 8;
     private static final String ALL = PREFIX + "[0-9a-f]".repeat(2 * RANDOM_BYTES);
+
+    /** The folders to delete once a command that is being stopped has finished; empty at any other time. */
+    private static Optional<List<LockedFolder>> postponed = Optional.empty();
 
     private TempFolder() {}
 
@@ -46,6 +53,7 @@ public final class TempFolder {
         try {
             Path folder =
                     PrivateFolder.make(parent.resolve(PREFIX + HexFormat.of().formatHex(random)));
+            OrphanKiller.watch(folder);
             LockedFolder locked = new LockedFolder(folder, FolderLock.take(folder));
             removeAbandoned(parent, Files.getOwner(folder));
             return locked;
@@ -68,7 +76,36 @@ public final class TempFolder {
         }
     }
 
-    private static void remove(LockedFolder locked) {
+    /**
+     * Runs the action that stops a command, and deletes no folder until it returns. The command's threads may still
+     * be writing, and would create a deleted folder again without its permissions.
+     */
+    public static void keepDuring(Runnable stop) {
+        List<LockedFolder> folders = new ArrayList<>();
+        postponeTo(Optional.of(folders));
+        try {
+            stop.run();
+        } finally {
+            postponeTo(Optional.empty());
+            // the killer goes on watching them, in case a thread has not finished
+            folders.forEach(TempFolder::delete);
+        }
+    }
+
+    private static synchronized void postponeTo(Optional<List<LockedFolder>> folders) {
+        postponed = folders;
+    }
+
+    private static synchronized void remove(LockedFolder locked) {
+        if (postponed.isPresent()) {
+            postponed.get().add(locked);
+        } else {
+            delete(locked);
+            OrphanKiller.forget(locked.folder());
+        }
+    }
+
+    private static void delete(LockedFolder locked) {
         locked.lock().close();
         removeAll(locked.folder());
     }

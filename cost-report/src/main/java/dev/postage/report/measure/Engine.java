@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * Measures what messages cost, with a fresh JVM for each run.
@@ -82,7 +83,9 @@ public final class Engine implements AutoCloseable {
             // one at a time, because services tend to share a database or a port
             for (PlannedScenario service : request.services()) {
                 requireOpen();
-                finished.addAll(service.scenario().name(), rowsOf(service, request, judge, call.value(), listener));
+                Consumer<List<ScenarioResult>> keep =
+                        rows -> finished.addAll(service.scenario().name(), rows);
+                keep.accept(rowsOf(service, request, judge, call.value(), listener, keep));
             }
             requireOpen();
             return finished.report();
@@ -96,12 +99,13 @@ public final class Engine implements AutoCloseable {
             Request request,
             BiFunction<Cost, List<Limit>, Judged> judge,
             Cleanup call,
-            Listener listener)
+            Listener listener,
+            Consumer<List<ScenarioResult>> counted)
             throws InterruptedException {
         try {
             ScenarioPlan plan = runners.withoutScript(service.plan(), listener);
             List<ScenarioResult> rows =
-                    new ServiceMeasurement(runners, call, plan, listener).results(service, request, judge);
+                    new ServiceMeasurement(runners, call, plan, listener).results(service, request, judge, counted);
             return explaining(listener).ofService(rows, plan, request.series().lines());
         } catch (LaunchException e) {
             listener.failed(service.plan().name(), e.lastLines());

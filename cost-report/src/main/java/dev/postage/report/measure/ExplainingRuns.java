@@ -36,17 +36,26 @@ record ExplainingRuns(RunnerFactory runners, Cleanup cleanup, Listener listener)
         try {
             return new WorkerPool<>(Collections.nCopies(request.independent() ? request.workers() : 1, this)).all(jobs);
         } catch (InterruptedException e) {
-            listener.warning("The command was stopped before it had found all source lines and holders of leaks");
-            throw e;
+            throw stopped(e, listener);
         }
+    }
+
+    /** Warns that the results lack what these runs would have added, and returns the exception. */
+    static InterruptedException stopped(InterruptedException e, Listener listener) {
+        listener.warning("The command was stopped before it had found all source lines and holders of leaks");
+        return e;
     }
 
     /** The rows of a service already have their steady lines. */
     List<ScenarioResult> ofService(List<ScenarioResult> rows, ScenarioPlan plan, LineRun when)
             throws InterruptedException {
         List<ScenarioResult> all = new ArrayList<>();
-        for (ScenarioResult row : rows) {
-            all.add(row instanceof Judged judged ? explained(judged, plan, when) : row);
+        try {
+            for (ScenarioResult row : rows) {
+                all.add(row instanceof Judged judged ? explained(judged, plan, when) : row);
+            }
+        } catch (InterruptedException e) {
+            throw stopped(e, listener);
         }
         return all;
     }

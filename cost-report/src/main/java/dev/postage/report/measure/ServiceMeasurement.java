@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,8 +51,16 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
     /** What one JVM counted. */
     private record Counted(ServiceRuns largest, SizeRounds smaller) {}
 
-    /** A failure is a result too, so that the other scenarios are still measured. */
-    List<ScenarioResult> results(PlannedScenario planned, Request request, BiFunction<Cost, List<Limit>, Judged> judge)
+    /**
+     * A failure is a result too, so that the other scenarios are still measured.
+     *
+     * @param counted gets the results before the search for their source lines
+     */
+    List<ScenarioResult> results(
+            PlannedScenario planned,
+            Request request,
+            BiFunction<Cost, List<Limit>, Judged> judge,
+            Consumer<List<ScenarioResult>> counted)
             throws InterruptedException {
         try {
             Counted first = count(request.series().deliveries(), plan.sizes(), load().rules());
@@ -73,17 +82,24 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
                 Cost cost = Cost.of(Scenario.of(row.scenario(), Expectation.OPEN), measurements, request.owners());
                 judged.add(judge.apply(first.smaller().addedTo(cost, plan.sizes(), listener), planned.limitsOf(cost)));
             }
+            counted.accept(withMissingEndpoints(judged, planned, request));
             PreviewListener.inform(listener, judged);
-            List<ScenarioResult> results = new ArrayList<>(new ServicePaths(runners, call, plan, listener)
+            List<Judged> withLines = new ServicePaths(runners, call, plan, listener)
                     .withLines(
-                            judged, request, !consumers.isEmpty(), cost -> judge.apply(cost, planned.limitsOf(cost))));
-            results.addAll(request.judge().vanishedEndpoints(results));
-            results.addAll(planned.unmatchedEndpoints(results));
-            return results;
+                            judged, request, !consumers.isEmpty(), cost -> judge.apply(cost, planned.limitsOf(cost)));
+            return withMissingEndpoints(withLines, planned, request);
         } catch (LaunchException e) {
             listener.failed(plan.name(), e.lastLines());
             return List.of(new Failed(plan.name(), e.getMessage()));
         }
+    }
+
+    private static List<ScenarioResult> withMissingEndpoints(
+            List<Judged> rows, PlannedScenario planned, Request request) {
+        List<ScenarioResult> results = new ArrayList<>(rows);
+        results.addAll(request.judge().vanishedEndpoints(results));
+        results.addAll(planned.unmatchedEndpoints(results));
+        return results;
     }
 
     /** The {@linkplain ServiceRow#CONSUMERS_ENTRY entry} that says what handles messages outside any row; none if nothing does. */

@@ -96,6 +96,8 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
             return rows.stream()
                     .map(row -> row.withLines(LineCosts.failed(e.getMessage())))
                     .toList();
+        } catch (InterruptedException e) {
+            throw ExplainingRuns.stopped(e, listener);
         }
     }
 

@@ -37,9 +37,17 @@ final class KilledIT {
         for (ProcessHandle program : programs) {
             program.onExit().get(1, TimeUnit.MINUTES);
         }
-        assertThat(folder.resolve("temporary")).isNotEmptyDirectory();
-        // which finds its folder for temporary files empty in the end
+        assertThat(folder.resolve("temporary")).isEmptyDirectory();
+    }
+
+    @Test
+    void theNextCommandDeletesAFolderThatNobodyElseCould() throws Exception {
+        Path abandoned = Files.createDirectories(folder.resolve("temporary/postage-0123456789abcdef"));
+        Files.createFile(abandoned.resolve("in-use"));
+
         CommandLineRun.of(folder, count(Messages.class, "plain")).ends(0);
+
+        assertThat(abandoned).doesNotExist();
     }
 
     private static String[] count(Class<?> program, String argument) {

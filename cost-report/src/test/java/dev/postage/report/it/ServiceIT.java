@@ -159,6 +159,23 @@ final class ServiceIT {
                         .allMatch(child -> child.info().command().isEmpty()));
     }
 
+    @Test
+    void keepsTheCountsIfItIsStoppedDuringTheSearchForLines() throws Exception {
+        service.write("", """
+                if (!new java.io.File("started").createNewFile()) {
+                    new java.io.File("waiting").createNewFile();
+                    ORDERED.acquire();
+                }""");
+        CommandLineProcess command =
+                CommandLineProcess.start(folder, arguments("count", curl("orders"), "--json", "out.json"));
+        Awaitility.await().atMost(Duration.ofMinutes(4)).until(() -> Files.exists(folder.resolve("waiting")));
+
+        command.process().destroy();
+
+        assertThat(command.ends(128 + 15).err()).contains("stopped before it had found all source lines");
+        assertThat(folder.resolve("out.json")).content().contains("books POST /orders");
+    }
+
     private SortedMap<String, Recorded> saved() throws IOException {
         return new Baselines(folder.resolve("baselines")).read("main").scenarios();
     }

@@ -3,6 +3,7 @@ package dev.postage.report.compare.tools;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
+import dev.postage.report.launch.process.ToolProcess;
 import dev.postage.report.launch.process.WindowsArguments;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,20 +53,21 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
     }
 
     /**
-     * Runs it to its end, without input.
+     * Runs it to its end, without input. A daemon that it starts can serve later runs, and ends with the command.
      *
      * @throws LaunchException if it cannot be started, or its output cannot be read
      */
     public Result run(List<String> command, Cleanup cleanup) throws LaunchException, InterruptedException {
-        try (Cleanup.Held<Process> held = cleanup.hold(() -> started(command), Process::destroy)) {
-            Process process = held.value();
-            process.getOutputStream().close();
-            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            int exitCode = process.waitFor();
+        Cleanup.Held<ToolProcess> held = cleanup.hold(() -> new ToolProcess(started(command)), ToolProcess::close);
+        boolean hasDaemon = false;
+        try {
+            String text = new String(held.value().await(), StandardCharsets.UTF_8);
             if (Thread.interrupted()) {
                 // the signal that stops Postage has ended the tool too, so its failure means nothing
                 throw new InterruptedException();
             }
+            hasDaemon = held.value().hasDescendants();
+            int exitCode = held.value().exitCode();
             // the output of a failure is quoted, that of a success is parsed
             return new Result(
                     exitCode,
@@ -74,6 +76,10 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
                             : Secrets.inEnvironment(System.getenv(), directory).hideIn(text));
         } catch (IOException e) {
             throw new LaunchException(command.get(0) + " ended unexpectedly: " + e.getMessage());
+        } finally {
+            if (!hasDaemon) {
+                held.close();
+            }
         }
     }
 

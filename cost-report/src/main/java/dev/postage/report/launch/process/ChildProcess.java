@@ -42,7 +42,7 @@ public final class ChildProcess implements AutoCloseable {
      * @throws ProcessException if it cannot be started
      */
     public static ChildProcess startHeld(Command command, PrintStream copy) throws ProcessException {
-        ProcessTree tree = ProcessTree.start(command, OrphanKiller.start());
+        ProcessTree tree = ProcessTree.start(command, /* watched= */ true);
         return new ChildProcess(
                 command, tree, OutputPump.start(tree.process().getInputStream(), copy, command.mask(), () -> {}));
     }

@@ -21,32 +21,32 @@ final class ProcessTree {
 
     private final Process process;
     private final ProcessHandle root;
-    private final OrphanKiller killer;
     private final Set<ProcessHandle> descendants = new LinkedHashSet<>();
+    private boolean watched;
 
-    private ProcessTree(Process process, OrphanKiller killer) {
+    /**
+     * Takes over a process that has just started. The caller must {@link #end} it.
+     *
+     * @param watched whether to kill the tree if this process is killed first
+     */
+    ProcessTree(Process process, boolean watched) {
         this.process = process;
         this.root = process.toHandle();
-        this.killer = killer;
-        killer.watch(List.of(root));
+        this.watched = watched;
+        watch();
     }
 
     /**
-     * Starts a process, which the caller must {@link #end}.
+     * Starts a process, and takes it over.
      *
-     * @param killer kills the tree if this process is killed first
      * @throws ProcessException if it cannot be started
      */
-    static ProcessTree start(Command command, OrphanKiller killer) throws ProcessException {
+    static ProcessTree start(Command command, boolean watched) throws ProcessException {
+        ArgumentEncoding.requireEncodable(command);
         try {
-            ArgumentEncoding.requireEncodable(command);
-            return new ProcessTree(command.builder().start(), killer);
-        } catch (ProcessException e) {
-            killer.close();
-            throw e;
+            return new ProcessTree(command.builder().start(), watched);
         } catch (IOException | OutOfMemoryError e) {
             // OutOfMemoryError means that the system refuses another thread
-            killer.close();
             throw new ProcessException(
                     "could not start " + command.words().get(0) + " in " + command.directory() + ": " + e.getMessage());
         }
@@ -63,7 +63,18 @@ final class ProcessTree {
             Descendants.of(seen).forEach(descendants::add);
         }
         descendants.removeIf(seen -> !seen.isAlive());
-        killer.watch(all());
+        watch();
+    }
+
+    /** Whether any of the descendants that were found is still running. */
+    synchronized boolean hasDescendants() {
+        return descendants.stream().anyMatch(ProcessHandle::isAlive);
+    }
+
+    private synchronized void watch() {
+        if (watched) {
+            OrphanKiller.watch(this, all());
+        }
     }
 
     /** Sends SIGTERM to all of them, and SIGKILL to those that are left after three seconds. */
@@ -88,7 +99,8 @@ final class ProcessTree {
     }
 
     private synchronized void release() {
-        killer.close();
+        watched = false;
+        OrphanKiller.forget(this);
     }
 
     private synchronized List<ProcessHandle> all() {

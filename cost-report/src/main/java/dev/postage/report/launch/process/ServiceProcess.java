@@ -50,7 +50,7 @@ public final class ServiceProcess implements AutoCloseable {
      * @throws ProcessException if it cannot be started
      */
     public static ServiceProcess start(String name, Command command) throws ProcessException {
-        return new ServiceProcess(name, "", command.mask(), ProcessTree.start(shielded(command), OrphanKiller.none()));
+        return new ServiceProcess(name, "", command.mask(), ProcessTree.start(shielded(command), /* watched= */ false));
     }
 
     /**
@@ -61,7 +61,7 @@ public final class ServiceProcess implements AutoCloseable {
      * @throws ProcessException if it cannot be started
      */
     public static ServiceProcess startMarked(String name, String marker, Command command) throws ProcessException {
-        return new ServiceProcess(name, marker, command.mask(), ProcessTree.start(command, OrphanKiller.start()));
+        return new ServiceProcess(name, marker, command.mask(), ProcessTree.start(command, /* watched= */ true));
     }
 
     /**

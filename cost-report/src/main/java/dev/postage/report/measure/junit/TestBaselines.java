@@ -3,10 +3,9 @@ package dev.postage.report.measure.junit;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Recorded;
+import dev.postage.report.files.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,13 +71,10 @@ public final class TestBaselines {
         });
     }
 
+    @SuppressWarnings("try") // the lock is only held
     private Path change(String baseline, UnaryOperator<BaselineFile> change) throws IOException {
         Path file = files.file(baseline);
-        Path lock = Path.of(
-                System.getProperty("java.io.tmpdir"), "postage-" + Integer.toHexString(file.hashCode()) + ".lock");
-        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            // released when the channel is closed
-            channel.lock();
+        try (LockFile lock = LockFile.take(file)) {
             BaselineFile changed = change.apply(files.read(baseline));
             if (changed.scenarios().isEmpty()) {
                 files.delete(baseline);
