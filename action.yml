@@ -81,7 +81,7 @@ runs:
         results=$RUNNER_TEMP/$NAME
         mkdir -p "$results"
         # an earlier step with this name may have passed
-        rm -f "$results/comment.md"
+        rm -f "$results"/{result.json,report.html,comment.md,body.md,tests.xml}
         words=()
         while IFS= read -r word; do [ -z "${word// /}" ] || words+=("$word"); done <<<"$RUN"
         code=0
@@ -95,8 +95,10 @@ runs:
         wait "$postage" || code=$?
         trap - INT TERM
         if [ -f "$results/result.json" ]; then
+          page=(--quiet -o "$results/report.html" --junit-xml "$results/tests.xml")
+          [[ $RUN != *--no-source* ]] || page+=(--no-source)
           # the command above has already written the job summary and the annotations
-          GITHUB_STEP_SUMMARY='' "$CHECKOUT/postage" merge "$results/result.json" --quiet -o "$results/report.html" --junit-xml "$results/tests.xml" || true
+          GITHUB_STEP_SUMMARY='' "$CHECKOUT/postage" merge "$results/result.json" "${page[@]}" || true
         fi
         printf 'exit-code=%s\nresults=%s\n' "$code" "$results" >>"$GITHUB_OUTPUT"
         if [ -d "${CACHE:-}" ]; then

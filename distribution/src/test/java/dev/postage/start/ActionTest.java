@@ -175,6 +175,29 @@ final class ActionTest {
     }
 
     @Test
+    void writesThePageWithoutSourceIfTheCommandHasNone() throws Exception {
+        script("postage", POSTAGE.replace("echo \"$1\" >>calls", "echo \"$*\" >>calls"));
+
+        output("Measure", Map.of("RUN", "compare\n--no-source"));
+
+        assertThat(Files.readAllLines(folder.resolve("calls")))
+                .hasSize(2)
+                .allMatch(call -> call.endsWith("--no-source"));
+    }
+
+    @Test
+    void uploadsNothingThatAnEarlierStepHasWritten() throws Exception {
+        script("postage", "#!/bin/sh\nexit 2");
+        Path results = Files.createDirectory(folder.resolve("results"));
+        for (String name : List.of("result.json", "report.html", "tests.xml", "comment.md", "body.md")) {
+            Files.createFile(results.resolve(name));
+        }
+
+        assertThat(output("Measure", Map.of("RUN", "compare"))).containsEntry("exit-code", "2");
+        assertThat(results).isEmptyDirectory();
+    }
+
+    @Test
     void passesACancellationOnAndKeepsWhatPostageThenWrites() throws Exception {
         script("postage", """
                 #!/bin/bash

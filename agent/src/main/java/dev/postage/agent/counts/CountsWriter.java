@@ -35,6 +35,10 @@ public final class CountsWriter {
         Path part = whole.resolveSibling(
                 whole.getFileName() + "." + ProcessHandle.current().pid() + ".part");
         try {
+            if (whole.toFile().isFile() && whole.toFile().canWrite()) {
+                // a copy has the permissions that the user gave the file, which holds their classes
+                Files.copy(whole, part, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            }
             try (FileOutputStream file = new FileOutputStream(part.toFile())) {
                 OutputStream buffered = new BufferedOutputStream(file, 1 << 16);
                 new CountsWriter(buffered).blocks(counts);

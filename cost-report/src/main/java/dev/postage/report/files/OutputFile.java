@@ -11,10 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Writes a file that the user named. A regular file is replaced atomically; for a symbolic link that is its target. A
- * device, a pipe or a descriptor such as {@code /dev/fd/3} is appended to.
+ * Writes a file that the user named. A regular file is replaced atomically, and keeps its permissions; for a symbolic
+ * link that is its target. A device, a pipe or a descriptor such as {@code /dev/fd/3} is appended to.
  */
 public final class OutputFile {
     private OutputFile() {}
@@ -91,13 +94,37 @@ public final class OutputFile {
         Path part = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
         try {
-            try (OutputStream out = Files.newOutputStream(part)) {
+            try (OutputStream out = open(part, file)) {
                 content.write(out);
             }
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(part);
         }
+    }
+
+    /** Creates the successor of a file. Nobody else can open it before it has that file's group and permissions. */
+    private static OutputStream open(Path part, Path file) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(part, PosixFileAttributeView.class);
+        if (view == null || !Files.exists(file)) {
+            return Files.newOutputStream(part);
+        }
+        PosixFileAttributes old = Files.readAttributes(file, PosixFileAttributes.class);
+        Files.deleteIfExists(part);
+        Files.createFile(part, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        OutputStream out = Files.newOutputStream(part);
+        try {
+            view.setGroup(old.group());
+            view.setOwner(old.owner());
+        } catch (IOException e) {
+            // only root may give a file away
+        }
+        try {
+            view.setPermissions(old.permissions());
+        } catch (IOException e) {
+            // a file system without permissions, such as FAT
+        }
+        return out;
     }
 
     /**
