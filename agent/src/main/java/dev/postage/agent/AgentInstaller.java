@@ -102,6 +102,7 @@ final class AgentInstaller {
         PostageUncounted.on = options.pinned();
         PostageClock.on = options.timed();
         PostageDirectMemory.on = options.retained();
+        PostageJdkHooks.notesQueues = options.retained();
         PostageCounters.skipsSections = !options.workUnderLocks();
         CountingUnit unit = CountingUnitDetector.of(options);
         PostageThreads.byId = unit == CountingUnit.OUTSIDE_INTRINSICS;
@@ -126,7 +127,8 @@ final class AgentInstaller {
         boolean splitsRows = rows.splitsRows() && options.requests() && options.apart() && !options.pinned();
         WatchedCode watched = new WatchedCode(splitsRows, options.own());
         ClassOrigins origins = new ClassOrigins(watched);
-        InvocationCosts points = new InvocationCosts(instrumentation, registry, coverage, origins);
+        InvocationCosts points =
+                new InvocationCosts(instrumentation, registry, coverage, origins, options.skipsFailures());
         if (options.apart() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {
             AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
         }

@@ -32,7 +32,7 @@ public final class AgentStart {
         }
         AgentOptions options;
         try {
-            options = AgentOptions.parse(text);
+            options = withUnusedFile(text);
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
@@ -55,5 +55,18 @@ public final class AgentStart {
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             return "could not start: " + e;
         }
+    }
+
+    /** Containers may all have the same process ID, and start at the same moment. */
+    private static AgentOptions withUnusedFile(String text) {
+        AgentOptions options = AgentOptions.parse(text);
+        while (text.contains(CountsFileLock.PID) && !CountsFileLock.reserve(options.out())) {
+            AgentOptions next = AgentOptions.parse(text);
+            if (next.out().equals(options.out())) {
+                break;
+            }
+            options = next;
+        }
+        return options;
     }
 }

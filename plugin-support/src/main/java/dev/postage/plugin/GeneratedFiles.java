@@ -27,7 +27,7 @@ public enum GeneratedFiles {
     private static final int HEAD_BYTES = 64;
 
     /** A JVM that is killed may leave its file empty. These names start with its process ID. */
-    private static final Pattern MAY_BE_EMPTY = Pattern.compile("\\d+\\.counts(\\.owner|\\.\\d+\\.part)?");
+    private static final Pattern MAY_BE_EMPTY = Pattern.compile("[\\d-]+\\.counts(\\.owner|\\.\\d+\\.part)?");
 
     private final Pattern name;
     private final Pattern head;

@@ -46,6 +46,7 @@ public final class InvocationCosts {
     private final ClassOrigins origins;
     private final CounterTotals sums;
     private final PointRegistry points;
+    private final boolean skipsFailures;
     private final SheetPool sheets = new SheetPool();
 
     /** Set before counting begins. */
@@ -54,7 +55,14 @@ public final class InvocationCosts {
     /** Runs of suspend functions that have their result while one of their slices is still running. */
     private final List<SuspendedInvocation> finishing = new ArrayList<>();
 
-    public InvocationCosts(Instrumentation vm, SiteRegistry registry, CoverageLog coverage, ClassOrigins origins) {
+    /** @param skipsFailures whether a run that throws is left out */
+    public InvocationCosts(
+            Instrumentation vm,
+            SiteRegistry registry,
+            CoverageLog coverage,
+            ClassOrigins origins,
+            boolean skipsFailures) {
+        this.skipsFailures = skipsFailures;
         this.registry = registry;
         this.origins = origins;
         this.sums = new CounterTotals(vm, registry, coverage, origins);
@@ -237,7 +245,7 @@ public final class InvocationCosts {
         InvocationCost cost = observed(execution, counted, thrown);
         TestSlices.leaveOut(execution, counted);
         // like a disabled test, a skipped one has no cost to compare
-        boolean skipped = thrown && Libraries.skipsTest(execution.lastThrown);
+        boolean skipped = thrown && (skipsFailures || Libraries.skipsTest(execution.lastThrown));
         if (execution.call != null) {
             if (((SuspendedInvocation) execution.call.cost).sliceEnds(cost)) {
                 finishing.remove(execution.call.cost);

@@ -1,6 +1,7 @@
 package dev.postage.agent.options;
 
 import dev.postage.agent.collect.LiveSnapshots;
+import dev.postage.agent.collect.process.CountsFileLock;
 import dev.postage.agent.instrument.metric.ExtraMetric;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoint;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, warmup, woven, jdk, startup, clock, date, timeouts, contacts and hold";
+            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, warmup, woven, jdk, startup, clock, date, timeouts, failures, contacts and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -53,6 +54,7 @@ final class OptionParser {
     private Optional<Set<String>> methods = Optional.empty();
     private boolean methodsGiven;
     private boolean longTimeouts;
+    private boolean skipsFailures;
     private String requests = "";
     private int rowsVersion = Hooks.ROWS_VERSION;
     private long snapshotSeconds = LiveSnapshots.AUTOMATIC;
@@ -95,7 +97,7 @@ final class OptionParser {
 
     private void option(String key, String value) {
         switch (key) {
-            case "out" -> out = Optional.of(OptionValues.path(key, OptionValues.ofProcess(value)));
+            case "out" -> out = Optional.of(OptionValues.path(key, CountsFileLock.unusedName(value)));
             case "delivery" -> deliveries.add(DeliveryPoint.parse(value));
             case "test" -> tests.add(DeliveryPoint.parse(value));
             case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
@@ -117,6 +119,7 @@ final class OptionParser {
             case "methods" -> setMethods(key, value);
             case "warmup" -> warmUp = OptionValues.number(key, value);
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
+            case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
             case "unit" -> unit = Optional.of(OptionValues.unit(value));
             case "woven" -> cacheFile = Optional.of(OptionValues.path(key, value));
@@ -193,6 +196,7 @@ final class OptionParser {
                 // another thread would take hash codes out of the fixed sequence
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
                 longTimeouts,
+                skipsFailures,
                 !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods);
     }
 

@@ -7,7 +7,6 @@ import dev.postage.agent.library.request.Hooks;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -17,17 +16,7 @@ import java.util.regex.Pattern;
 
 /** Converts the values of the agent's options. An invalid one causes an {@link IllegalArgumentException} that says what is allowed. */
 final class OptionValues {
-    /** The placeholder for the process ID in {@code out}. */
-    private static final String PID = "{pid}";
-
     private OptionValues() {}
-
-    static String ofProcess(String name) {
-        return name.contains(PID)
-                ? name.replace(
-                        PID, String.valueOf(ManagementFactory.getRuntimeMXBean().getPid()))
-                : name;
-    }
 
     static Path path(String key, String value) {
         try {

@@ -43,7 +43,7 @@ public final class CountedJvm {
         ScenarioPlan plan = plan(workloads);
         try (Cleanup cleanup = new Cleanup()) {
             Path folder = TempFolder.make(cleanup);
-            PatchedJdk jdk = PatchedJdk.make(jvm, plan.clock(), folder, cleanup);
+            PatchedJdk jdk = PatchedJdk.make(jvm, plan.clock(), folder, TIME_LIMIT, cleanup);
             ProgramClassCache cache = new ProgramClassCache(jvm, plan, folder.resolve("instrumented"));
             cache.restore();
             String agent = agentFlag(cache, jdk, countsFile);

@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.options.ProgramOptions;
+import dev.postage.report.cli.session.BuildServer;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.BaseChoice;
@@ -54,7 +55,10 @@ final class CompareCommand extends LaunchingCommand {
         }
         return options.run(this, options.writer(console), MessageCount.atMost(ProgramOptions.USUAL))
                 .compareWithCommit(
-                        BaseChoice.mergeBase(arguments.names().stream().findFirst(), console.environment()),
+                        BaseChoice.mergeBase(
+                                arguments.names().stream().findFirst(),
+                                console.environment(),
+                                BuildServer.variable(console.environment()).isPresent()),
                         options.forCommits(CommitOptions.Subject.ALL, arguments));
     }
 }

@@ -9,6 +9,7 @@ import dev.postage.report.verdict.MethodGrowth;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.account.ExitPolicy;
+import dev.postage.report.verdict.account.MissingTests;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +43,7 @@ public record Account(ReportDocument report) {
     public ReportDocument settled(boolean allChanges) {
         boolean otherLibraries =
                 report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent();
-        ExitPolicy policy = new ExitPolicy(allChanges, !uncheckedModules().isEmpty(), otherLibraries);
+        ExitPolicy policy = new ExitPolicy(allChanges, !uncheckedModules().isEmpty(), missingTests(), otherLibraries);
         boolean missedChanges = !uncheckedMethods().isEmpty();
         Optional<ExitCode> code = policy.overrule(report.outcome(), checkedNothing(), missedChanges);
         List<TestSuite> suites = report.suites().stream()
@@ -55,12 +57,28 @@ public record Account(ReportDocument report) {
 
     /** The same report, in which the tests of these modules are missing or could not be compared. */
     public ReportDocument lacking(List<String> modules) {
+        return map(own -> own.lacking(modules, own.missingTests()));
+    }
+
+    /** The same report of one suite, in which these tests are missing. */
+    public ReportDocument lacking(MissingTests tests) {
+        return map(own -> own.lacking(own.uncheckedModules(), Optional.of(tests)));
+    }
+
+    private ReportDocument map(UnaryOperator<Checked> change) {
         return report.with(
                 report.exitCode(),
                 report.suites().stream()
                         .map(suite -> suite.with(
-                                suite.label(), suite.exitCode(), suite.account().map(own -> own.lacking(modules))))
+                                suite.label(), suite.exitCode(), suite.account().map(change)))
                         .toList());
+    }
+
+    /** The missing tests of each suite that has any. */
+    public List<MissingTests> missingTests() {
+        return report.suites().stream()
+                .flatMap(suite -> suite.checked().missingTests().stream())
+                .toList();
     }
 
     /** The modules that the report is {@link #lacking}. */

@@ -8,6 +8,7 @@ import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.accept.Acceptance;
+import dev.postage.report.verdict.account.MissingTests;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.Set;
  * @param incomplete present and true if the suite cannot pass, even if no limit is broken
  * @param acceptances the causes of its growth, in a comparison of commits
  * @param uncheckedModules the modules of that comparison whose tests were not all counted on both sides
+ * @param missingTests the tests of this suite that were not
  */
 public record Checked(
         boolean conclusive,
@@ -35,10 +37,20 @@ public record Checked(
         boolean required,
         Optional<Boolean> incomplete,
         @OmittedIfEmpty List<Acceptance> acceptances,
-        @OmittedIfEmpty List<String> uncheckedModules) {
+        @OmittedIfEmpty List<String> uncheckedModules,
+        Optional<MissingTests> missingTests) {
     /** The default for JSON without an account. */
     static final Checked UNKNOWN = new Checked(
-            true, List.of(), List.of(), List.of(), List.of(), false, Optional.empty(), List.of(), List.of());
+            true,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            false,
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            Optional.empty());
 
     /** A row that was not checked. */
     public record Row(String name, String descriptor, Unchecked reason) {}
@@ -68,7 +80,8 @@ public record Checked(
                 false,
                 Optional.of(true).filter(any -> judged.exitCodeWithinLimits(false) != ExitCode.WITHIN_LIMITS),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     Checked requiring(boolean allChanges) {
@@ -81,16 +94,35 @@ public record Checked(
                 allChanges,
                 incomplete,
                 acceptances,
-                uncheckedModules);
+                uncheckedModules,
+                missingTests);
     }
 
     Checked with(List<LargeGrowth> growth, List<Acceptance> causes) {
         return new Checked(
-                conclusive, notChecked, absent, changedMethods, growth, required, incomplete, causes, uncheckedModules);
+                conclusive,
+                notChecked,
+                absent,
+                changedMethods,
+                growth,
+                required,
+                incomplete,
+                causes,
+                uncheckedModules,
+                missingTests);
     }
 
-    Checked lacking(List<String> modules) {
+    Checked lacking(List<String> modules, Optional<MissingTests> tests) {
         return new Checked(
-                conclusive, notChecked, absent, changedMethods, outside, required, incomplete, acceptances, modules);
+                conclusive,
+                notChecked,
+                absent,
+                changedMethods,
+                outside,
+                required,
+                incomplete,
+                acceptances,
+                modules,
+                tests);
     }
 }

@@ -119,7 +119,7 @@ final class RunnerFactory {
 
     private synchronized SharedRunState shared(ChildJvm jvm) throws LaunchException {
         if (!shared.containsKey(jvm)) {
-            shared.put(jvm, new SharedRunState(jvm, TempFolder.make(cleanup), cleanup));
+            shared.put(jvm, new SharedRunState(jvm, TempFolder.make(cleanup), setting.timeLimit(), cleanup));
         }
         return shared.get(jvm);
     }

@@ -8,6 +8,8 @@ public enum Unchecked {
     REPAIRED,
     /** The baseline has no comparable entry for it. */
     NEW,
+    /** It ran at the base commit too, but has no counts from there. */
+    UNCOUNTED,
     /** Its test data has changed. */
     OTHER_DATA,
     /** It ran test code that has changed. */

@@ -15,27 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code postage compare} settles growth outside the changed code by counting both commits again. */
 @Tag("ci")
 final class CompareRecountIT {
-    private static final String POM = """
-            <project>
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version>
-              <properties>
-                <maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target>
-              </properties>
-              <dependencies><dependency>
-                <groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version>
-              </dependency></dependencies>
-              <build><plugins><plugin>
-                <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
-              </plugin></plugins></build>
-            </project>
-            """;
-    private static final String GRADLE = """
-            plugins { id 'java' }
-            repositories { mavenLocal(); mavenCentral() }
-            dependencies { implementation 'junit:junit:4.13.2' }
-            test.jvmArgs '-XX:TieredStopAtLevel=1'
-            """;
     private static final String STOCK = """
             public class Stock {
                 static int cached;
@@ -65,7 +44,7 @@ final class CompareRecountIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aDeletedTestMovesNoWorkButAChangedValueFails(boolean maven) throws Exception {
-        useBuild(maven);
+        shop.build(maven, "");
         String body = "Stock.lookUp(); Stock.count(Stock.rounds());";
         writeTests("@org.junit.Test public void asksFirst() { Stock.lookUp(); }", body);
         shop.commit();
@@ -79,7 +58,7 @@ final class CompareRecountIT {
 
     @Test
     void saysThatGrowthCouldNotBeCountedAgain() throws Exception {
-        useBuild(true);
+        shop.build(/* maven= */ true, "");
         String thirdRunHalts = """
                 @org.junit.BeforeClass public static void start() throws Exception {
                     var runs = java.nio.file.Path.of("%s");
@@ -91,18 +70,6 @@ final class CompareRecountIT {
 
         assertThat(compareWith(9_000).ends(4).out().replaceAll("\\s+", " "))
                 .contains("Could not be counted again at both commits, so chance was not ruled out: StockTest.counts");
-    }
-
-    private void useBuild(boolean maven) throws IOException {
-        String options = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m";
-        if (maven) {
-            shop.write("pom.xml", POM);
-            shop.write(".mvn/jvm.config", options);
-        } else {
-            shop.write("settings.gradle", "");
-            shop.write("build.gradle", GRADLE);
-            shop.write("gradle.properties", "org.gradle.jvmargs=" + options);
-        }
     }
 
     private void writeTests(String members, String body) throws IOException {

@@ -18,6 +18,29 @@ record ShopProject(Path folder) {
     static final int MANY = 1_000_000;
     private static final String COMMIT = "git -c user.name=Ann -c user.email=ann@acme.example commit -qm";
 
+    private static final String POM = """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version>
+              <properties>
+                <maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target>
+              </properties>
+              <dependencies><dependency>
+                <groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version>
+              </dependency></dependencies>
+              <build><plugins><plugin>
+                <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+                <configuration><argLine>-XX:TieredStopAtLevel=1</argLine>%s</configuration>
+              </plugin></plugins></build>
+            </project>
+            """;
+    private static final String GRADLE = """
+            apply plugin: 'java'
+            repositories { mavenLocal(); mavenCentral() }
+            dependencies { implementation 'junit:junit:4.13.2' }
+            test.jvmArgs '-XX:TieredStopAtLevel=1'
+            """;
+
     /** A JDK that is too old for the agent. */
     static Path java11() {
         assertThat(System.getenv("JAVA11_HOME"))
@@ -30,6 +53,22 @@ record ShopProject(Path folder) {
         Path file = folder.resolve("shop").resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
+    }
+
+    /**
+     * Writes a build of one module with JUnit 4. The settings go into Surefire's configuration, or at the end of
+     * Gradle's script.
+     */
+    void build(boolean maven, String settings) throws IOException {
+        String options = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m";
+        if (maven) {
+            write("pom.xml", POM.formatted(settings));
+            write(".mvn/jvm.config", options);
+        } else {
+            write("settings.gradle", "");
+            write("build.gradle", GRADLE + settings);
+            write("gradle.properties", "org.gradle.jvmargs=" + options);
+        }
     }
 
     /** Writes the module's main code, which allocates this many arrays. */

@@ -52,7 +52,7 @@ final class EntropyRuns {
         Program program =
                 new Program(List.of("-Xverify:all", "-cp", classPath(), EntropyProgram.class.getName()), folder);
         this.plan = new ScenarioPlan("entropy", program, List.of(), List.of(), ThreadFilter.standard());
-        this.base = PatchedJdk.make(here, Clock.REAL, folder, cleanup);
+        this.base = PatchedJdk.make(here, Clock.REAL, folder, Duration.ZERO, cleanup);
     }
 
     private static Map<String, String> environment(Map<String, String> more) {

@@ -16,12 +16,49 @@ import java.util.Optional;
  * start time; a lock left by a killed JVM is ignored.
  */
 public final class CountsFileLock {
+    /** The placeholder for the process ID in the name of a counts file. */
+    public static final String PID = "{pid}";
+
     private static final String LOCK_SUFFIX = ".owner";
     private static final long NOBODY = 0;
+
+    /** The name of a temporary folder of a command, which only its user can read, is this and 16 hex digits. */
+    private static final String PRIVATE_FOLDER = "postage-";
+
+    private static final int PRIVATE_DIGITS = 16;
     /** The operating system reports a process's start to the second, and the JVM records its own a little later. */
     private static final long START_TOLERANCE_MS = 2_000;
 
     private CountsFileLock() {}
+
+    /**
+     * Replaces <code>{pid}</code> in the name of a counts file. The system reuses process IDs, and containers may all
+     * have the same, so a JVM that finds the name taken adds {@code -2}, {@code -3} and so on.
+     */
+    public static String unusedName(String template) {
+        if (!template.contains(PID)) {
+            return template;
+        }
+        String pid = String.valueOf(ManagementFactory.getRuntimeMXBean().getPid());
+        String name = template.replace(PID, pid);
+        for (int number = 2; new File(name + LOCK_SUFFIX).exists() || new File(name).exists(); number++) {
+            name = template.replace(PID, pid + "-" + number);
+        }
+        return name;
+    }
+
+    /**
+     * Creates the lock file atomically, for {@link #refused} to fill in. Returns false if it exists or cannot be
+     * created.
+     */
+    public static boolean reserve(Path out) {
+        makeFolder(out);
+        try {
+            return lockFile(out).createNewFile();
+        } catch (IOException e) {
+            return false;
+        }
+    }
 
     /**
      * Locks the counts file for this JVM, unless another JVM owns it.
@@ -52,12 +89,28 @@ public final class CountsFileLock {
         return Optional.empty();
     }
 
-    /** Creates missing parent directories. A failure is reported at exit, when the file cannot be written. */
+    /**
+     * Creates missing parent directories, unless a command has deleted its private folder among them: everyone could
+     * read a new one. A failure is reported at exit, when the file cannot be written.
+     */
     public static void makeFolder(Path out) {
         File folder = out.toAbsolutePath().toFile().getParentFile();
+        for (File missing = folder; missing != null && !missing.exists(); missing = missing.getParentFile()) {
+            if (isPrivate(missing.getName())) {
+                return;
+            }
+        }
         if (folder != null) {
             folder.mkdirs();
         }
+    }
+
+    private static boolean isPrivate(String name) {
+        boolean matches = name.startsWith(PRIVATE_FOLDER) && name.length() == PRIVATE_FOLDER.length() + PRIVATE_DIGITS;
+        for (int i = PRIVATE_FOLDER.length(); matches && i < name.length(); i++) {
+            matches = "0123456789abcdef".indexOf(name.charAt(i)) >= 0;
+        }
+        return matches;
     }
 
     /** Releases the lock after the counts file has been written. */

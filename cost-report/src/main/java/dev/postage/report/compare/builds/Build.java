@@ -35,8 +35,11 @@ public final class Build {
     private final TestJdks jdks = new TestJdks();
     private List<Path> changed = List.of();
     private Optional<Path> folder = Optional.empty();
-    private boolean whole;
+    private Extent extent = new Extent(/* whole= */ false, /* plain= */ false);
     private boolean first = true;
+
+    /** The shortcuts that a build has to do without, as in the settings of the {@link BuildExchange}. */
+    private record Extent(boolean whole, boolean plain) {}
 
     /**
      * @param checkout the root of the checkout; temporary files go beside its parent
@@ -71,33 +74,50 @@ public final class Build {
 
     /** A text that changes with the way in which the project is built. It may contain secrets. */
     public String description() {
-        return arguments + (scenarios ? " with scenarios" : "") + (whole ? " whole" : "");
+        return arguments + (scenarios ? " with scenarios" : "") + (extent.whole() ? " whole" : "");
     }
 
     /**
      * Builds what is not built yet, and runs tests. A module that fails does not stop the others.
      *
+     * @param fresh whether this commit has not been built before
      * @param testsDone gets the number of finished tests now and then, on another thread
-     * @throws LaunchException if there is no build file, or the tool cannot be started
+     * @throws LaunchException if there is no build file, the tool cannot be started, or it would write outside the
+     *     checkout
      */
-    public BuildResult run(TestSelection tests, LongConsumer testsDone)
+    public BuildResult run(TestSelection tests, boolean fresh, LongConsumer testsDone)
             throws LaunchException, IOException, InterruptedException {
         if (first) {
             repository.included().addTo(secrets);
         }
-        BuildResult lean = runOnce(tests, testsDone);
+        BuildResult result = runOnce(tests, testsDone);
+        // both sides must be packaged alike, so the first one decides
         boolean mayNeedMore = first
-                && broken(lean) > 0
-                && (!lean.unreached().isEmpty() || (isMaven() && lean.modules().size() > 1));
+                && (!result.unreached().isEmpty()
+                        || (isMaven() && result.modules().size() > 1));
         first = false;
-        if (!mayNeedMore) {
-            return lean;
+        if (mayNeedMore && broken(result) > 0) {
+            // a module may need a sibling's jar rather than its classes, or a sibling that it does not declare
+            result = retry(result, new Extent(/* whole= */ true, /* plain= */ false), tests, testsDone);
         }
-        // a module may need a sibling's jar rather than its classes, or a sibling that it does not declare
-        whole = true;
-        BuildResult second = runOnce(tests, testsDone);
-        whole = broken(second) < broken(lean);
-        return whole ? second : lean;
+        if (fresh && !extent.plain() && broken(result) > 0) {
+            // without the optimising compiler, javac needs more stack
+            result = retry(result, new Extent(extent.whole() || mayNeedMore, /* plain= */ true), tests, testsDone);
+        }
+        return result;
+    }
+
+    /** Keeps the greater extent, and its result, if more modules build with it. */
+    private BuildResult retry(BuildResult before, Extent greater, TestSelection tests, LongConsumer testsDone)
+            throws LaunchException, IOException, InterruptedException {
+        Extent smaller = extent;
+        extent = greater;
+        BuildResult result = runOnce(tests, testsDone);
+        if (broken(result) < broken(before)) {
+            return result;
+        }
+        extent = smaller;
+        return before;
     }
 
     private static long broken(BuildResult result) {
@@ -124,6 +144,13 @@ public final class Build {
             output = tool.run(words, exchange);
         }
         BuildExchange.Facts facts = exchange.facts();
+        if (facts.has("outside")) {
+            throw new LaunchException(
+                    "the build compiles into " + facts.values("outside").get(0)
+                            + ", which is outside the repository. Both commits would share that folder, and"
+                            + " replace your own classes in it, so Postage has left it alone. Give the build a"
+                            + " folder inside the project, for example with a property or profile after '--'");
+        }
         jdks.learn(facts);
         return new BuildReader(tool, checkout, folder(), facts, output, secrets).read();
     }
@@ -138,7 +165,9 @@ public final class Build {
         exchange.set("excluded", tests.excluded());
         exchange.set("changed", changed);
         exchange.set("scenarios", scenarios && tests.modules().isEmpty());
-        exchange.set("whole", whole);
+        exchange.set("whole", extent.whole());
+        exchange.set("plain", extent.plain());
+        exchange.set("checkout", List.of(checkout));
         if (tests.agent().isPresent()) {
             tests.agent().get().writeTo(exchange);
             jdks.writeTo(exchange);

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  *   <li>{@code folder}: only the modules in this folder are selected
  *   <li>{@code scenarios}: set if scenarios and cost tests are wanted
  *   <li>{@code whole}: set to build all modules, and with Maven to package them
+ *   <li>{@code plain}: set to run every plugin and task, and the tool's JVM with the user's options alone
+ *   <li>{@code checkout}: the folder outside which the build must not compile
  *   <li>{@code newest-java}: the {@link TestJdks}, each as a module's folder, a version and an executable
  *   <li>{@code class-path-goal}: a Maven goal that resolves a module's class path
  *   <li>{@code tool-options}: the user's own {@code JAVA_TOOL_OPTIONS}, for the JVMs that Gradle starts
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
  *   <li>{@code jdk}, {@code uncompiled} and the keys of {@code BuildLayout}: further folders of that module
  *   <li>{@code unreached}, {@code counts}, {@code broken}, {@code crashed}: the {@link BuildResult}
  *   <li>{@code reports}, a folder of Surefire's reports, or {@code outcome}, with a test's class, name, status and message
+ *   <li>{@code outside}: an output folder that is not in the checkout, for which the build has stopped
  *   <li>{@code testing}: a test task of Gradle has begun
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
  *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}
@@ -99,6 +102,10 @@ record BuildExchange(Path folder) {
 
     void set(String name, boolean on) throws IOException {
         set(name, on ? List.of(true) : List.of());
+    }
+
+    boolean isSet(String name) {
+        return folder.resolve("request").resolve(name).toFile().length() > 0;
     }
 
     /** Copies one of Postage's resources into the folder. */

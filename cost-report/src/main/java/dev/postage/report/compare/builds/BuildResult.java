@@ -31,6 +31,8 @@ public record BuildResult(
     /** How a test ended. Disabled and aborted tests are skipped. */
     public enum Status {
         PASSED,
+        /** It passed when the build ran it again, which overrides its failures. */
+        RETRIED,
         FAILED,
         SKIPPED
     }

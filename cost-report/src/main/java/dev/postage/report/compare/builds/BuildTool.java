@@ -5,6 +5,7 @@ import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +19,15 @@ interface BuildTool {
      * @param options the variable from which the tool's JVM takes its options
      */
     static Map<String, String> variables(BuildExchange exchange, String options) {
-        return Map.of(
-                BuildExchange.VARIABLE,
-                exchange.folder().toString(),
-                options,
-                "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m "
-                        + System.getenv().getOrDefault(options, ""));
+        Map<String, String> variables = new HashMap<>();
+        variables.put(BuildExchange.VARIABLE, exchange.folder().toString());
+        if (!exchange.isSet("plain")) {
+            variables.put(
+                    options,
+                    "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m "
+                            + System.getenv().getOrDefault(options, ""));
+        }
+        return variables;
     }
 
     /**

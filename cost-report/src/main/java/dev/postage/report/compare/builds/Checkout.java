@@ -95,7 +95,7 @@ public final class Checkout {
         boolean first = !builds.containsKey(commit);
         String testing = step + " " + commit.name();
         steps.step(first ? "building " + commit.name() : testing);
-        BuildResult result = build.run(tests, done -> {
+        BuildResult result = build.run(tests, first, done -> {
             steps.step(testing);
             steps.detail(PlainText.counted(done, "test") + " done");
         });

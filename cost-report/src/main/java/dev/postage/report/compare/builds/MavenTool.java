@@ -138,7 +138,11 @@ record MavenTool(Maven maven, Path root, Cleanup cleanup) implements BuildTool {
     private static Outcome outcome(Path module, Element test) {
         Optional<Element> failure = XmlFile.child(test, "failure").or(() -> XmlFile.child(test, "error"));
         Optional<Element> skipped = XmlFile.child(test, "skipped");
-        Status status = failure.isPresent() ? Status.FAILED : skipped.isPresent() ? Status.SKIPPED : Status.PASSED;
+        boolean flaky = XmlFile.child(test, "flakyFailure")
+                .or(() -> XmlFile.child(test, "flakyError"))
+                .isPresent();
+        Status passed = flaky ? Status.RETRIED : Status.PASSED;
+        Status status = failure.isPresent() ? Status.FAILED : skipped.isPresent() ? Status.SKIPPED : passed;
         String message = failure.or(() -> skipped).stream()
                 .flatMap(cause -> Stream.of(cause.getAttribute("type"), cause.getAttribute("message")))
                 .filter(part -> !part.isEmpty())

@@ -13,8 +13,10 @@ import java.util.stream.Stream;
  * @param classCache an existing folder, which all modules and commits share
  * @param changedFiles lists the names of the files that the change has edited
  * @param longTimeouts whether the timeouts of tests are extended
+ * @param skipsFailures whether a run that throws is left out, so that a retried test has only the attempt that passed
  */
-public record SuiteAgent(Path jar, Path classCache, Path changedFiles, boolean longTimeouts) {
+public record SuiteAgent(Path jar, Path classCache, Path changedFiles, boolean longTimeouts, boolean skipsFailures) {
+
     /** Instrumented methods have larger frames. */
     private static final String STACK_SIZE = "-Xss8m";
 
@@ -54,7 +56,8 @@ public record SuiteAgent(Path jar, Path classCache, Path changedFiles, boolean l
                 "agent",
                 List.of("-javaagent:" + jar + "=out={counts}/{pid}.counts,woven="
                         + classCache.toString().replace(",", ",,") + ",methods="
-                        + changedFiles.toString().replace(",", ",,") + (longTimeouts ? ",timeouts=long" : "")));
+                        + changedFiles.toString().replace(",", ",,") + (longTimeouts ? ",timeouts=long" : "")
+                        + (skipsFailures ? ",failures=skip" : "")));
         exchange.set(
                 "default-options",
                 Stream.concat(Stream.of(STACK_SIZE, NO_FUZZING_PROBES), JIT_OPTIONS.stream())

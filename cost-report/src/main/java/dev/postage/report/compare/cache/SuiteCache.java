@@ -113,12 +113,16 @@ public final class SuiteCache {
         }
     }
 
-    /** Stores the saved form of a commit's counts, unless some are missing or the other side has chosen their JDK. */
+    /**
+     * Stores the saved form of a commit's counts, unless some are missing, a test was flaky, or the other side has
+     * chosen their JDK.
+     */
     public void add(
             Commit commit, String build, Map<String, List<Jar>> libraries, CountedSuites counted, SavedSuites saved)
             throws LaunchException, IOException, InterruptedException {
         if (saved.troubles().isEmpty()
                 && counted.lackingCounts().isEmpty()
+                && !counted.flaky()
                 && counted.build().adjustments().newerJava().isEmpty()) {
             String key = key(commit, build, libraries, counted);
             added.add(key);

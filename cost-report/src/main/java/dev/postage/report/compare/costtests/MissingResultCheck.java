@@ -42,7 +42,8 @@ record MissingResultCheck(List<ReportDocument> results, List<Outcome> outcomes, 
         if (container.isPresent()) {
             return container.map(MissingResultCheck::fails);
         }
-        if (!invocations(test, Status.PASSED).isEmpty()) {
+        if (!invocations(test, Status.PASSED).isEmpty()
+                || !invocations(test, Status.RETRIED).isEmpty()) {
             return Optional.of("it passed, but left no result. Check that the build neither sets postage.cost itself"
                     + " nor changes the working directory of tests");
         }

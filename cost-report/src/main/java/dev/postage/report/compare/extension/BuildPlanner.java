@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.maven.AbstractMavenLifecycleParticipant;
+import org.apache.maven.MavenExecutionException;
 import org.apache.maven.execution.BuildFailure;
 import org.apache.maven.execution.BuildSummary;
 import org.apache.maven.execution.MavenSession;
@@ -31,7 +32,7 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     public BuildPlanner() {}
 
     @Override
-    public void afterProjectsRead(MavenSession session) {
+    public void afterProjectsRead(MavenSession session) throws MavenExecutionException {
         Reactor reactor = new Reactor(session);
         List<MavenProject> selected = reactor.matching(
                 module -> Exchange.setting("folder").stream().allMatch(Exchange.folderOf(module)::startsWith));
@@ -45,6 +46,9 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         selected.forEach(module -> Exchange.report(module, "selected", ""));
         tested.forEach(module -> module.setContextValue(TESTED, true));
         for (MavenProject module : session.getProjects()) {
+            if (!new ModuleReporter(module).buildsInCheckout()) {
+                throw new MavenExecutionException(ModuleReporter.OUTSIDE, module.getFile());
+            }
             describe(module);
             module.getBuildPlugins().stream()
                     .filter(plugin -> isUnneeded(plugin, scenarios))
@@ -88,10 +92,11 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
 
     /** A scenario may run a distribution that contains the Javadoc. */
     private static boolean isUnneeded(Plugin plugin, boolean scenarios) {
-        return CHECKS.matcher(plugin.getArtifactId()).matches()
-                || (Exchange.isSet("modules")
-                        && COMPILERS.matcher(plugin.getArtifactId()).matches())
-                || (!scenarios && plugin.getArtifactId().matches("maven-javadoc-plugin|dokka-maven-plugin"));
+        String name = plugin.getArtifactId();
+        boolean optional = CHECKS.matcher(name).matches()
+                || (!scenarios && name.matches("maven-javadoc-plugin|dokka-maven-plugin"));
+        return (optional && !Exchange.isSet("plain"))
+                || (Exchange.isSet("modules") && COMPILERS.matcher(name).matches());
     }
 
     private static void describe(MavenProject module) {

@@ -2,19 +2,52 @@ package dev.postage.report.compare.extension;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.maven.model.Build;
 import org.apache.maven.model.Resource;
 import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.toolchain.Toolchain;
 
 /** Reports the folders and JDKs of a module, as its POM and its plugins have set them. */
 final class ModuleReporter {
+    /** Stops the build. The user gets Postage's own message instead. */
+    static final String OUTSIDE = "The build's classes are outside the checkout";
+
     private final MavenProject module;
 
     ModuleReporter(MavenProject module) {
         this.module = module;
+    }
+
+    /** Whether the POM's output folders are in the checkout. The first that is not is reported. */
+    boolean buildsInCheckout() {
+        Build build = module.getBuild();
+        return Stream.of(build.getDirectory(), build.getOutputDirectory(), build.getTestOutputDirectory())
+                .allMatch(this::isInCheckout);
+    }
+
+    private boolean isInCheckout(String folder) {
+        Path real;
+        try {
+            real = Exchange.folderOf(module)
+                    .resolve(folder)
+                    .toFile()
+                    .getCanonicalFile()
+                    .toPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        boolean inside = real.startsWith(Exchange.setting("checkout").get(0));
+        if (!inside) {
+            report("outside", folder);
+        }
+        return inside;
     }
 
     /** Call this after the build, because plugins add resource folders while it runs. */
@@ -28,27 +61,40 @@ final class ModuleReporter {
                 .forEach(folder -> report("test-resources", folder));
     }
 
-    /** Call this before Postage changes the parameters. */
-    void reportExecution(MojoExecution execution, Parameters parameters) throws ReflectiveOperationException {
+    /**
+     * Call this before Postage changes the parameters.
+     *
+     * @throws MojoExecutionException if the plugin would write or test classes outside the checkout
+     */
+    void reportExecution(MojoExecution execution, Parameters parameters)
+            throws ReflectiveOperationException, MojoExecutionException {
         boolean main = execution.getGoal().equals("compile");
         String classes = main ? "main-classes" : "test-classes";
         switch (execution.getArtifactId()) {
             case "maven-compiler-plugin":
-                report(classes, parameters.get("outputDirectory"));
+                report(classes, inCheckout(parameters.get("outputDirectory")));
                 String javac = parameters.get("fork").equals("true") ? parameters.get("executable") : "";
                 report("jdk", jdk(javac, parameters).orElse(System.getProperty("java.home")));
                 break;
             case "kotlin-maven-plugin":
-                report(classes, parameters.get(main ? "output" : "testOutput"));
+                report(classes, inCheckout(parameters.get(main ? "output" : "testOutput")));
                 break;
             case "maven-surefire-plugin":
             case "maven-failsafe-plugin":
-                report("test-classes", parameters.get("testClassesDirectory"));
+                inCheckout(parameters.get("classesDirectory"));
+                report("test-classes", inCheckout(parameters.get("testClassesDirectory")));
                 jdk(parameters.get("jvm"), parameters).ifPresent(home -> report("jdk", home));
                 break;
             default:
                 break;
         }
+    }
+
+    private String inCheckout(String folder) throws MojoExecutionException {
+        if (!isInCheckout(folder)) {
+            throw new MojoExecutionException(OUTSIDE);
+        }
+        return folder;
     }
 
     /** The home of the plugin's own executable, or else of its toolchain. */

@@ -38,8 +38,12 @@ public interface BaseChoice {
         };
     }
 
-    /** The merge base with the named branch, or else with what the build server names, or with the default branch. */
-    static BaseChoice mergeBase(Optional<String> branch, Map<String, String> environment) {
-        return new MergeBaseChoice(branch, new BuildEvent(environment));
+    /**
+     * The merge base with the named branch, or else with what the build server names, or with the default branch.
+     *
+     * @param onServer whether the command runs on any build server, known or not
+     */
+    static BaseChoice mergeBase(Optional<String> branch, Map<String, String> environment, boolean onServer) {
+        return new MergeBaseChoice(branch, new BuildEvent(environment), onServer);
     }
 }

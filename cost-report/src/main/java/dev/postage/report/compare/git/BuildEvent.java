@@ -97,6 +97,15 @@ public final class BuildEvent {
         return branches(DEFAULT_BRANCH).findFirst();
     }
 
+    /** Whether it is one of the servers whose events this class can read. */
+    boolean isKnownServer() {
+        return pullRequest().isPresent()
+                || beforePush().isPresent()
+                || defaultBranch().isPresent()
+                || branches(BRANCH).findAny().isPresent()
+                || !value("BITBUCKET_COMMIT").isEmpty();
+    }
+
     /** The hash that the branch had before this push; on Jenkins, that of its last successful build. */
     public Optional<String> beforePush() {
         return hashes(BEFORE_PUSH).findFirst();

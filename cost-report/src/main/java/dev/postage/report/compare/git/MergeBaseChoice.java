@@ -2,6 +2,7 @@ package dev.postage.report.compare.git;
 
 import dev.postage.report.compare.git.History.MergeBase;
 import dev.postage.report.launch.LaunchException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,8 +10,9 @@ import java.util.Optional;
  * Chooses the commit at which a change starts.
  *
  * @param revision the branch, tag or commit that the user named
+ * @param onServer whether the command runs on any build server
  */
-record MergeBaseChoice(Optional<String> revision, BuildEvent event) implements BaseChoice {
+record MergeBaseChoice(Optional<String> revision, BuildEvent event, boolean onServer) implements BaseChoice {
 
     @Override
     public Base choose(WorkingCopy repository, String snapshot) throws LaunchException, InterruptedException {
@@ -30,9 +32,17 @@ record MergeBaseChoice(Optional<String> revision, BuildEvent event) implements B
             }
         }
         requireChange(event, revision.orElse(""), base.hash(), repository, snapshot);
-        String note = "There is no change to check, because " + base.branch()
-                + " already has everything in the working tree. To check the last commit, run: postage compare HEAD~";
-        return described(base, repository.changedFiles(base.hash(), snapshot).isEmpty() ? List.of(note) : List.of());
+        List<String> notes = new ArrayList<>();
+        if (onServer && revision.isEmpty() && !event.isKnownServer()) {
+            notes.add("Postage cannot read the base from this build server, and guessed " + base.branch()
+                    + ". To be sure, name the branch that the change is for: postage compare origin/BRANCH");
+        }
+        if (repository.changedFiles(base.hash(), snapshot).isEmpty()) {
+            notes.add("There is no change to check, because " + base.branch()
+                    + " already has everything in the working tree."
+                    + " To check the last commit, run: postage compare HEAD~");
+        }
+        return described(base, notes);
     }
 
     /** Keeps a pull request from passing because it was compared with itself. */

@@ -17,7 +17,9 @@ import java.util.stream.Stream;
  * @param suites by the name of the module; without the modules in which no test ran
  * @param outcomes how the tests ended in the first run with the agent
  * @param excused the tests that failed in that run, but passed without the agent
- * @param recounted the failed tests that then passed with the agent and longer timeouts; their costs are from that run
+ * @param recounted the tests that were counted again, and passed then; their costs are from that run
+ * @param missing the tests that passed, but have no counts
+ * @param flaky whether another run could well have other results, apart from timeouts
  * @param classes the main code of each module, including those without tests
  * @param troubles the modules whose tests could not be counted
  * @param build the first run
@@ -27,6 +29,8 @@ public record CountedSuites(
         TestOutcomes outcomes,
         List<ReportedTest> excused,
         List<ReportedTest> recounted,
+        List<ReportedTest> missing,
+        boolean flaky,
         Map<String, List<CompiledClass>> classes,
         Map<String, Trouble> troubles,
         BuildResult build) {

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.measure.suite.BuildFolders;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Reads the counts files that the tests of one module wrote. A result is empty if no test was counted. */
 final class ModuleCounts {
@@ -29,17 +29,27 @@ final class ModuleCounts {
         }
     }
 
-    /** Reads a run together with a second run of some classes, which supplies the {@code replaced} rows and any missing ones. */
-    static Optional<SuiteCost> read(BuildFolders build, Path folder, Path secondFolder, Predicate<MethodKey> replaced)
+    /**
+     * Reads a run together with a second run of some classes, which supplies the rows of these tests and any missing
+     * ones.
+     */
+    static Optional<SuiteCost> read(BuildFolders build, Path folder, Path secondFolder, List<ReportedTest> replaced)
             throws IOException {
-        Optional<SuiteCost> first = read(build, folder);
+        if (replaced.stream().anyMatch(ReportedTest::isWholeClass)) {
+            // their JVM has been made up for; any of its tests that are still missing will be named
+            for (Path marker : FileTree.files(folder, "*.counts.owner")) {
+                Files.delete(marker);
+            }
+        }
+        Optional<SuiteCost> first =
+                FileTree.files(folder, "*.counts").isEmpty() ? Optional.empty() : read(build, folder);
         Optional<SuiteCost> second = read(build, secondFolder);
         if (first.isEmpty() || second.isEmpty()) {
             return first.or(() -> second);
         }
         SortedMap<MethodKey, TestCost> rows = new TreeMap<>();
         first.get().tests().forEach(row -> rows.put(row.method(), row));
-        rows.keySet().removeIf(replaced);
+        rows.keySet().removeIf(row -> replaced.stream().anyMatch(test -> test.isRunOf(test.module(), row)));
         second.get().tests().forEach(row -> rows.putIfAbsent(row.method(), row));
         // a test that now finishes may load code that the first run never reached
         SuiteCost both = SuiteReader.read(folder, List.of(".", secondFolder.toString()), build);

@@ -38,6 +38,7 @@ public final class MovedTests {
                 followed(before.failing()),
                 followed(before.unfinished()),
                 followed(before.skipped()),
+                followed(before.missing()),
                 before.code(),
                 before.methodCosts(),
                 before.notes());

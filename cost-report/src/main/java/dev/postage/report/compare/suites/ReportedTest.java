@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
 import java.util.Collection;
 import java.util.Set;
@@ -22,13 +23,28 @@ public record ReportedTest(String module, String className, String name) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Stands for all tests of its class. */
+    ReportedTest wholeClass() {
+        return new ReportedTest(module, className, "");
+    }
+
+    boolean isWholeClass() {
+        return name.isEmpty();
+    }
+
     /** Whether it is one of the runs of this row. The rows of dynamic tests all belong to their factory. */
     boolean isRunOf(String rowModule, MethodKey row) {
-        if (!module.equals(rowModule) || !className.equals(row.className())) {
+        return className.equals(row.className()) && includes(rowModule, TestCost.nameOf(row)) && !isWholeClass();
+    }
+
+    /** Whether it is one of the runs of the row with this name, or stands for that row's class. */
+    boolean includes(String rowModule, String row) {
+        if (!module.equals(rowModule) || !row.startsWith(className + ".")) {
             return false;
         }
-        String method = row.name().replaceFirst(" -- .*", "");
-        return name.equals(method)
+        String method = row.substring(className.length() + 1).replaceFirst(" -- .*", "");
+        return isWholeClass()
+                || name.equals(method)
                 || (name.startsWith(method) && !Character.isJavaIdentifierPart(name.charAt(method.length())));
     }
 

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param troubles the modules that should have a baseline, but do not
  * @param failing the tests that fail without the agent too
  * @param unfinished the tests that were counted only up to a failure
+ * @param missing the tests that passed, but have no counts
  * @param notes what Postage changed about the build
  */
 public record SavedSuites(
@@ -31,6 +32,7 @@ public record SavedSuites(
         List<ReportedTest> failing,
         List<ReportedTest> unfinished,
         List<ReportedTest> skipped,
+        List<ReportedTest> missing,
         BuiltCode code,
         SavedMethodCosts methodCosts,
         List<String> notes) {
@@ -65,6 +67,7 @@ public record SavedSuites(
                 counted.failing(),
                 counted.unfinished(),
                 List.copyOf(counted.outcomes().skipped()),
+                counted.missing(),
                 BuiltCode.of(counted.classes()),
                 SavedMethodCosts.of(counted.suites()),
                 counted.build().adjustments().notes());
@@ -87,6 +90,7 @@ public record SavedSuites(
                 reached.apply(failing),
                 reached.apply(unfinished),
                 reached.apply(skipped),
+                reached.apply(missing),
                 new BuiltCode(built),
                 methodCosts,
                 notes);

@@ -5,6 +5,7 @@ import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.runs.MethodKey;
@@ -13,6 +14,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScopedLimit;
+import dev.postage.report.verdict.account.MissingTests;
 import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.Rerun;
@@ -63,9 +65,26 @@ public record SuiteComparison(
         Map<String, ReportDocument> reports = new LinkedHashMap<>();
         addChangedMethods(verdicts, methods.edits());
         methods.add(before.methodCosts().comparedWith(verdicts, methods.edits()));
-        verdicts.forEach((module, verdict) -> reports.put(label(module), ReportDocument.of(verdict, false)));
+        verdicts.forEach((module, verdict) -> reports.put(label(module), report(module, verdict, methods.edits())));
         reports.putAll(newFailures());
         return reports;
+    }
+
+    private ReportDocument report(String module, JudgedSuite verdict, Edits edits) {
+        List<ReportedTest> missing = Stream.concat(now.missing().stream(), before.missing().stream())
+                .filter(test -> test.module().equals(module))
+                .toList();
+        if (missing.isEmpty()) {
+            return ReportDocument.of(verdict, false);
+        }
+        JudgedSuite accounted =
+                MissingTests.accountFor(row -> missing.stream().anyMatch(test -> test.includes(module, row)), verdict);
+        boolean lostJvm = !verdict.cost().unfinishedFiles().isEmpty()
+                || now.missing().stream().anyMatch(test -> test.module().equals(module) && test.isWholeClass());
+        List<String> names =
+                missing.stream().map(ReportedTest::label).distinct().sorted().toList();
+        return new Account(ReportDocument.of(accounted, false))
+                .lacking(MissingTests.of(names, accounted, edits.changes(), lostJvm));
     }
 
     /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */

@@ -37,7 +37,14 @@ public record SuiteComparisonNotes(
                         troubleshooting(),
                         tests(
                                 "Timed out only with the agent, and counted again with a longer timeout",
-                                except(now.recounted(), cutShort)),
+                                except(now.recounted(), cutShort)
+                                        .filter(now.outcomes().timedOut()::contains)),
+                        tests(
+                                "Counted again, because they failed at first or their counts were lost",
+                                Stream.concat(Stream.of(now), countedBase.stream())
+                                        .flatMap(side -> except(
+                                                side.recounted(),
+                                                side.outcomes().timedOut()))),
                         modules(
                                 "Not compared, because no tests ran at " + base + " in",
                                 except(modulesNow, modulesBefore)

@@ -12,6 +12,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.suite.BuildFolders;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,10 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Counts the ordinary tests of a commit. The agent slows tests down, so those that fail run again without it. If that clears a
- * timeout, the test is counted once more with a longer one, because a count that was cut short could hide a regression.
+ * Counts the ordinary tests of a commit. The agent slows tests down, so those that fail run again without it. Those
+ * that then pass are counted once more, with longer timeouts, because a count that was cut short could hide a
+ * regression. So are the tests that the build has retried, and those whose counts were lost.
  *
  * @param classCache the folder of instrumented classes
  * @param changedFiles as in {@link SuiteAgent}
@@ -30,7 +34,7 @@ import java.util.Set;
 public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Path changedFiles) {
 
     private record Run(TestOutcomes outcomes, Map<String, Path> counts) {
-        static final Run NONE = new Run(new TestOutcomes(Set.of(), Set.of(), Map.of()), Map.of());
+        static final Run NONE = new Run(new TestOutcomes(Set.of(), Set.of(), Set.of(), Map.of()), Map.of());
     }
 
     /**
@@ -39,38 +43,112 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
      * @throws LaunchException if a module could not be counted, and no other has any tests
      */
     public CountedSuites count() throws LaunchException, IOException, InterruptedException {
-        BuildResult first = checkout.run("testing", commit, TestSelection.ordinary(List.of(), Set.of(), agent(false)));
+        BuildResult first = checkout.run(
+                "testing",
+                commit,
+                TestSelection.ordinary(
+                        List.of(), Set.of(), agent(/* longTimeouts= */ false, /* skipsFailures= */ false)));
         TestOutcomes outcomes = TestOutcomes.of(first);
         Set<ReportedTest> failed = outcomes.failures().keySet();
         TestOutcomes plain = again("checking the failed tests of", first, failed, Optional.empty())
                 .outcomes();
         List<ReportedTest> excused = failed.stream().filter(plain::passes).toList();
-        List<ReportedTest> slow = outcomes.timedOut().stream()
-                .filter(excused::contains)
+        Map<String, Trouble> troubles = breakdowns(first);
+        Map<String, SuiteCost> suites = suitesOf(first, outcomes, troubles);
+        List<ReportedTest> retried = inAll(suites, outcomes, Reconciliation::withFailedAttempts);
+        List<ReportedTest> lost = inAll(suites, outcomes, Reconciliation::missing).stream()
+                .filter(test -> test.isWholeClass()
+                        || !suites.get(test.module()).unfinishedFiles().isEmpty())
+                .toList();
+        List<ReportedTest> due = Stream.of(excused, retried, lost)
+                .flatMap(List::stream)
                 // a test that really hangs would get the longer timeout too
                 .filter(test -> plain.timedOut().stream().noneMatch(test::isInClassOf))
                 .toList();
-        Run patient = again("counting the slow tests of", first, slow, agent(true));
+        Run second = again("repeating tests of", first, due, agent(/* longTimeouts= */ true, !retried.isEmpty()));
         List<ReportedTest> recounted =
-                slow.stream().filter(patient.outcomes()::passes).toList();
-        Map<String, Trouble> troubles = breakdowns(first);
+                due.stream().filter(second.outcomes()::passes).toList();
+        addSecondRun(suites, troubles, first, second, recounted);
+        if (suites.isEmpty() && !troubles.isEmpty()) {
+            String module = troubles.keySet().iterator().next();
+            throw checkout.failure(troubles.get(module).describe(module, commit.name()), first);
+        }
+        List<ReportedTest> spoilt = inAll(suites, outcomes, Reconciliation::withFailedAttempts);
+        suites.replaceAll((module, suite) -> without(spoilt, module, suite));
+        List<ReportedTest> missing = Stream.concat(
+                        spoilt.stream(), inAll(suites, outcomes, Reconciliation::missing).stream())
+                .distinct()
+                .toList();
+        boolean flaky = !retried.isEmpty()
+                || !lost.isEmpty()
+                || !outcomes.retried().isEmpty()
+                || !outcomes.timedOut().containsAll(recounted);
+        return new CountedSuites(
+                suites, outcomes, excused, recounted, missing, flaky, first.mainCode(), troubles, first);
+    }
+
+    private static Map<String, SuiteCost> suitesOf(
+            BuildResult first, TestOutcomes outcomes, Map<String, Trouble> troubles) {
         Map<String, SuiteCost> suites = new LinkedHashMap<>();
         for (BuiltModule module : first.finished()) {
             try {
-                read(module, first, patient, recounted)
+                read(module, first)
                         .ifPresentOrElse(
                                 suite -> suites.put(module.name(), suite),
                                 () -> outcomes.whyUncounted(module.name())
                                         .ifPresent(why -> troubles.put(module.name(), new Trouble(why, false))));
             } catch (IOException e) {
-                troubles.put(module.name(), new Trouble("has counts that cannot be used: " + e.getMessage(), false));
+                troubles.put(module.name(), Trouble.ofCounts(e));
             }
         }
-        if (suites.isEmpty() && !troubles.isEmpty()) {
-            String module = troubles.keySet().iterator().next();
-            throw checkout.failure(troubles.get(module).describe(module, commit.name()), first);
+        return suites;
+    }
+
+    private static List<ReportedTest> inAll(
+            Map<String, SuiteCost> suites, TestOutcomes outcomes, Function<Reconciliation, List<ReportedTest>> tests) {
+        return suites.keySet().stream()
+                .flatMap(module -> tests.apply(new Reconciliation(module, suites.get(module), outcomes)).stream())
+                .toList();
+    }
+
+    /** Replaces the rows of the tests that were counted again. */
+    private static void addSecondRun(
+            Map<String, SuiteCost> suites,
+            Map<String, Trouble> troubles,
+            BuildResult first,
+            Run second,
+            List<ReportedTest> recounted) {
+        for (BuiltModule module : first.finished()) {
+            String name = module.name();
+            List<ReportedTest> own = recounted.stream()
+                    .filter(test -> test.module().equals(name))
+                    .toList();
+            if (own.isEmpty()
+                    || !first.counts().containsKey(name)
+                    || !second.counts().containsKey(name)) {
+                continue;
+            }
+            try {
+                ModuleCounts.read(
+                                folders(module),
+                                first.counts().get(name),
+                                second.counts().get(name),
+                                own)
+                        .ifPresent(suite -> {
+                            suites.put(name, suite);
+                            troubles.remove(name);
+                        });
+            } catch (IOException e) {
+                suites.remove(name);
+                troubles.put(name, Trouble.ofCounts(e));
+            }
         }
-        return new CountedSuites(suites, outcomes, excused, recounted, first.mainCode(), troubles, first);
+    }
+
+    private static SuiteCost without(Collection<ReportedTest> tests, String module, SuiteCost suite) {
+        return suite.withTests(suite.tests().stream()
+                .filter(row -> tests.stream().noneMatch(test -> test.isRunOf(module, row.method())))
+                .toList());
     }
 
     /**
@@ -92,29 +170,24 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
         BuildResult result = checkout.run(
                 "repeating tests of",
                 commit,
-                TestSelection.ordinary(folders, classes, agent(longTimeouts)).without(excluded));
+                TestSelection.ordinary(folders, classes, agent(longTimeouts, /* skipsFailures= */ false))
+                        .without(excluded));
         if (result.counts().isEmpty() && result.breakdown().isPresent()) {
             throw checkout.failure(
                     "the tests of " + commit.name() + " did not finish: "
                             + result.breakdown().get(),
                     result);
         }
-        Set<ReportedTest> failed = TestOutcomes.of(result).failures().keySet();
-        Map<String, SuiteCost> suites = new HashMap<>();
-        for (BuiltModule module : result.finished()) {
-            read(module, result, Run.NONE, List.of())
-                    .ifPresent(suite -> suites.put(
-                            module.name(),
-                            suite.withTests(suite.tests().stream()
-                                    .filter(row -> failed.stream()
-                                            .noneMatch(test -> test.isRunOf(module.name(), row.method())))
-                                    .toList())));
-        }
+        TestOutcomes outcomes = TestOutcomes.of(result);
+        Map<String, SuiteCost> suites = suitesOf(result, outcomes, new HashMap<>());
+        List<ReportedTest> failed = new ArrayList<>(outcomes.failures().keySet());
+        failed.addAll(inAll(suites, outcomes, Reconciliation::withFailedAttempts));
+        suites.replaceAll((module, suite) -> without(failed, module, suite));
         return suites;
     }
 
-    private Optional<SuiteAgent> agent(boolean longTimeouts) throws LaunchException {
-        return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, changedFiles, longTimeouts));
+    private Optional<SuiteAgent> agent(boolean longTimeouts, boolean skipsFailures) throws LaunchException {
+        return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, changedFiles, longTimeouts, skipsFailures));
     }
 
     private Run again(String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
@@ -148,20 +221,9 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
         return troubles;
     }
 
-    private static Optional<SuiteCost> read(
-            BuiltModule module, BuildResult first, Run patient, List<ReportedTest> recounted) throws IOException {
-        String name = module.name();
-        if (!first.counts().containsKey(name)) {
-            return Optional.empty();
-        }
-        return patient.counts().containsKey(name)
-                        && recounted.stream().anyMatch(test -> test.module().equals(name))
-                ? ModuleCounts.read(
-                        folders(module),
-                        first.counts().get(name),
-                        patient.counts().get(name),
-                        row -> recounted.stream().anyMatch(test -> test.isRunOf(name, row)))
-                : ModuleCounts.read(folders(module), first.counts().get(name));
+    private static Optional<SuiteCost> read(BuiltModule module, BuildResult result) throws IOException {
+        Path counts = result.counts().get(module.name());
+        return counts == null ? Optional.empty() : ModuleCounts.read(folders(module), counts);
     }
 
     private static BuildFolders folders(BuiltModule module) {

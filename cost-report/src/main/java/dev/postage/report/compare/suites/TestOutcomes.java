@@ -14,20 +14,28 @@ import java.util.stream.Stream;
 /**
  * How the tests of one build ended.
  *
- * @param passed the tests of which every run passed
+ * @param passed the tests of which every run passed, or the last attempt
+ * @param retried those of them that needed several attempts
  * @param failures the first line of each failure's message
  */
-public record TestOutcomes(Set<ReportedTest> passed, Set<ReportedTest> skipped, Map<ReportedTest, String> failures) {
+public record TestOutcomes(
+        Set<ReportedTest> passed,
+        Set<ReportedTest> retried,
+        Set<ReportedTest> skipped,
+        Map<ReportedTest, String> failures) {
     private static final Pattern TIMEOUT = Pattern.compile("time[d -]{0,2}out", Pattern.CASE_INSENSITIVE);
 
     /** A module that broke down proves nothing, so it counts as one without tests. */
     public static TestOutcomes of(BuildResult results) {
-        TestOutcomes all = new TestOutcomes(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashMap<>());
+        TestOutcomes all = new TestOutcomes(
+                new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashMap<>());
         for (BuiltModule module : results.finished()) {
             results.outcomes().stream()
                     .filter(outcome -> outcome.module().equals(module.folder()))
                     .forEach(outcome -> all.add(module.name(), outcome));
         }
+        all.failures.keySet().removeAll(all.retried);
+        all.passed.addAll(all.retried);
         all.passed.removeAll(all.failures.keySet());
         all.skipped.removeAll(all.passed);
         return all;
@@ -37,6 +45,7 @@ public record TestOutcomes(Set<ReportedTest> passed, Set<ReportedTest> skipped, 
         ReportedTest test = new ReportedTest(module, outcome.className(), outcome.name());
         switch (outcome.status()) {
             case PASSED -> passed.add(test);
+            case RETRIED -> retried.add(test);
             case SKIPPED -> skipped.add(test);
             case FAILED ->
                 failures.put(test, outcome.message().lines().findFirst().orElse("no reason was given"));

@@ -1,6 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.builds.BuildResult;
+import java.io.IOException;
 
 /**
  * Why the tests of a module cannot be compared.
@@ -19,6 +20,10 @@ record Trouble(String problem, boolean fails) {
                 "has tests that " + (withoutAgent ? "do not finish: " : "finish only without the agent: ")
                         + failure.reason(),
                 withoutAgent);
+    }
+
+    static Trouble ofCounts(IOException e) {
+        return new Trouble("has counts that cannot be used: " + e.getMessage(), false);
     }
 
     String describe(String module, String commit) {

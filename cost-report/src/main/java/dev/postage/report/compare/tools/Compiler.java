@@ -31,8 +31,9 @@ public record Compiler(Path home, Path directory) {
         Path javac = home.resolve("bin").resolve("javac");
         List<String> command = new ArrayList<>(List.of(
                 javac.toString(),
-                // javac ends before the optimising compiler pays off
+                // javac ends before the optimising compiler pays off, but needs more stack without it
                 "-J-XX:TieredStopAtLevel=1",
+                "-J-Xss8m",
                 "-nowarn",
                 "-encoding",
                 "UTF-8",

@@ -13,6 +13,7 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.Unchecked;
+import dev.postage.report.verdict.account.MissingTests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +33,14 @@ final class AccountNotes {
                 && report.suites().stream()
                         .anyMatch(suite -> !suite.checked().notChecked().isEmpty())) {
             notes.add("NOTHING WAS CHECKED, because every test is " + reasons(report) + ".");
+        }
+        List<String> missing = missingTests(report);
+        if (!missing.isEmpty()) {
+            notes.add("Passed, but NOT CHECKED, because counts are missing on one side or both: "
+                    + PlainText.abridged(missing, "; ", MAX_NAMED, "test") + "."
+                    + (account.missingTests().stream().anyMatch(MissingTests::mayHaveRunChange)
+                            ? " Changed code may have run there."
+                            : ""));
         }
         Set<String> onOtherThreads = report.suites().stream()
                 .flatMap(suite -> suite.notCompared().stream())
@@ -54,6 +63,13 @@ final class AccountNotes {
         return notes;
     }
 
+    private static List<String> missingTests(ReportDocument report) {
+        return new Account(report)
+                .missingTests().stream()
+                        .flatMap(tests -> tests.names().stream())
+                        .toList();
+    }
+
     private static String reasons(ReportDocument report) {
         return report.suites().stream()
                 .flatMap(suite -> suite.checked().notChecked().stream())
@@ -74,6 +90,7 @@ final class AccountNotes {
                     .absent()
                     .forEach(name -> rows.row().add(Cell.code(name)).text("did not run"));
         }
+        missingTests(report).forEach(name -> rows.row().add(Cell.code(name)).text("counts are missing"));
         return new Content()
                 .labelled(
                         "Changed methods that no checked test ran:",
@@ -100,6 +117,7 @@ final class AccountNotes {
             case FAILING -> "failing";
             case REPAIRED -> "failed when the baseline was saved";
             case NEW -> "new";
+            case UNCOUNTED -> "not counted at the base";
             case OTHER_DATA -> "other test data";
             case EDITED -> "edited";
             case WAIVED -> "grew without a known cause";

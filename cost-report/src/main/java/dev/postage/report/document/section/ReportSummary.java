@@ -87,6 +87,7 @@ final class ReportSummary {
     private static boolean anyUnchecked(ReportDocument report) {
         return UncheckedLimits.any(report)
                 || !new Account(report).uncheckedModules().isEmpty()
+                || !new Account(report).missingTests().isEmpty()
                 || !new Account(report).uncheckedMethods().isEmpty()
                 || !new Account(report).benchmarksOverBudget().isEmpty()
                 || report.suites().stream()
@@ -117,6 +118,12 @@ final class ReportSummary {
         }
         if (!account.uncheckedModules().isEmpty()) {
             parts.add(PlainText.counted(account.uncheckedModules().size(), "module") + " not checked");
+        }
+        long missing = account.missingTests().stream()
+                .mapToLong(tests -> tests.names().size())
+                .sum();
+        if (missing > 0) {
+            parts.add(Numbers.whole(missing) + " without counts");
         }
         if (!account.benchmarksOverBudget().isEmpty()) {
             parts.add(PlainText.counted(account.benchmarksOverBudget().size(), "benchmark") + " not checked");

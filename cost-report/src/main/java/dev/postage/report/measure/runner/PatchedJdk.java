@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -41,33 +42,36 @@ public record PatchedJdk(Path folder, Clock clock) {
     /** Less than about 100 MB, where the 10 MB that the agent keeps about the startup classes could be too much. */
     private static final Pattern SMALL_HEAP =
             Pattern.compile("-(Xmx|XX:MaxHeapSize=)(\\d{1,2}[mM]|\\d{1,5}[kK]|\\d{1,8})");
-    /** It normally takes seconds. A machine that needs longer than this could not measure either. */
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    /** It normally takes seconds, but the time limit of a short run may not be enough. */
+    private static final Duration SHORTEST_LIMIT = Duration.ofMinutes(5);
 
     /**
      * Creates the classes or takes them from the cache. The patched ones are shared by both clocks.
      *
      * @param parent the folder to put them in
+     * @param runLimit the time limit of a run, which applies to each step here if it is over five minutes
      * @throws LaunchException if they cannot be created
      */
-    public static PatchedJdk make(ChildJvm jvm, Clock clock, Path parent, Cleanup cleanup)
+    public static PatchedJdk make(ChildJvm jvm, Clock clock, Path parent, Duration runLimit, Cleanup cleanup)
             throws LaunchException, InterruptedException {
+        Duration limit = Collections.max(List.of(runLimit, SHORTEST_LIMIT));
         PatchedJdk base = new PatchedJdk(parent.resolve("base"), clock);
         Path complete = parent.resolve("base.complete");
         if (!Files.exists(complete)) {
-            base.write(jvm, complete, cleanup);
+            base.write(jvm, complete, limit, cleanup);
         }
         ClassCache cache = ClassCache.of(jvm.environment());
         if (!cache.copy(ClassCache.Key.ofJdk(jvm, clock), base.instrumented())
                 || !cache.copy(ClassCache.Key.ofStartup(jvm, clock), base.startupJar())) {
-            base.instrument(jvm, cleanup);
+            base.instrument(jvm, limit, cleanup);
             cache.store(ClassCache.Key.ofJdk(jvm, clock), base.instrumented());
             cache.store(ClassCache.Key.ofStartup(jvm, clock), base.startupJar());
         }
         return base;
     }
 
-    private void write(ChildJvm jvm, Path complete, Cleanup cleanup) throws LaunchException, InterruptedException {
+    private void write(ChildJvm jvm, Path complete, Duration limit, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
         String jar = jvm.agent().jar().toString();
         Program writer = new Program(List.of("-cp", jar, WRITER, folder.toString()), folder.getParent());
         ClassCache cache = ClassCache.of(jvm.environment());
@@ -77,7 +81,7 @@ public record PatchedJdk(Path folder, Clock clock) {
             if (cache.copy(ClassCache.Key.ofPatch(jvm), patch)) {
                 FolderArchive.extract(patch, folder);
             } else {
-                run(jvm, writer, "could not patch the hash seeds and clocks", cleanup);
+                run(jvm, writer, "could not patch the hash seeds and clocks", limit, cleanup);
                 FolderArchive.write(folder, patch);
                 cache.store(ClassCache.Key.ofPatch(jvm), patch);
             }
@@ -87,7 +91,8 @@ public record PatchedJdk(Path folder, Clock clock) {
         }
     }
 
-    private void instrument(ChildJvm jvm, Cleanup cleanup) throws LaunchException, InterruptedException {
+    private void instrument(ChildJvm jvm, Duration limit, Cleanup cleanup)
+            throws LaunchException, InterruptedException {
         Path parent = folder.getParent();
         Program loader = new Program(
                 List.of(
@@ -100,7 +105,7 @@ public record PatchedJdk(Path folder, Clock clock) {
                         jvm.agent().jar().toString(),
                         LOADER),
                 parent);
-        run(jvm, loader, "could not instrument the classes", cleanup);
+        run(jvm, loader, "could not instrument the classes", limit, cleanup);
     }
 
     private String agentFlag(AgentOptions agent) {
@@ -117,13 +122,13 @@ public record PatchedJdk(Path folder, Clock clock) {
         return JavaArguments.agentFlag(agent.jar(), options);
     }
 
-    private static void run(ChildJvm jvm, Program program, String failure, Cleanup cleanup)
+    private static void run(ChildJvm jvm, Program program, String failure, Duration limit, Cleanup cleanup)
             throws LaunchException, InterruptedException {
         Command command = PlainJvm.like(jvm, program.directory()).command(program.withOptions(PlainJvm.SHORT_LIVED));
-        ProcessResult result = Processes.run(command, Processes.discarding(), LIMIT, cleanup);
+        ProcessResult result = Processes.run(command, Processes.discarding(), limit, cleanup);
         if (!result.succeeded()) {
             String advice = result.timedOut()
-                    ? " within " + TimeLimit.seconds(LIMIT) + ". The machine may be overloaded; try again later"
+                    ? " within " + TimeLimit.seconds(limit) + ". On a slow or busy machine, raise --time-limit"
                     : ". See the output below, or try another JDK";
             throw new LaunchException(failure + " of the JDK in " + jvm.java().home() + advice, result.lastLines());
         }

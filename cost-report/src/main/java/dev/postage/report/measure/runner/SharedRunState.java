@@ -10,6 +10,7 @@ import dev.postage.report.launch.classpath.ClassPathDigest;
 import dev.postage.report.launch.classpath.OwnPackages;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -18,6 +19,7 @@ import java.util.concurrent.FutureTask;
 public final class SharedRunState {
     private final ChildJvm jvm;
     private final Path folder;
+    private final Duration runLimit;
     private final Cleanup cleanup;
     private final Map<Clock, PatchedJdk> patched = new EnumMap<>(Clock.class);
     private final ClassPathDigest digests = new ClassPathDigest();
@@ -25,7 +27,8 @@ public final class SharedRunState {
     private final DatePolicy dates = new DatePolicy();
 
     /** @param folder for the patched classes of the JDK */
-    public SharedRunState(ChildJvm jvm, Path folder, Cleanup cleanup) {
+    public SharedRunState(ChildJvm jvm, Path folder, Duration runLimit, Cleanup cleanup) {
+        this.runLimit = runLimit;
         this.jvm = jvm;
         this.folder = folder;
         this.cleanup = cleanup;
@@ -69,7 +72,7 @@ public final class SharedRunState {
 
     synchronized PatchedJdk jdk(Clock clock) throws LaunchException, InterruptedException {
         if (!patched.containsKey(clock)) {
-            patched.put(clock, PatchedJdk.make(jvm, clock, folder, cleanup));
+            patched.put(clock, PatchedJdk.make(jvm, clock, folder, runLimit, cleanup));
         }
         return patched.get(clock);
     }

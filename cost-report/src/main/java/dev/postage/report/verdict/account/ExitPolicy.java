@@ -1,6 +1,7 @@
 package dev.postage.report.verdict.account;
 
 import dev.postage.report.verdict.ExitCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -9,18 +10,27 @@ import java.util.stream.Stream;
  *
  * @param allChanges whether the user requires every changed method to be checked
  * @param lacksModules whether the tests of a module are missing, so that the others must check the whole change
+ * @param missingTests those of the modules that were compared
  * @param otherLibraries whether the two sides differ in a library
  */
-public record ExitPolicy(boolean allChanges, boolean lacksModules, boolean otherLibraries) {
+public record ExitPolicy(
+        boolean allChanges, boolean lacksModules, List<MissingTests> missingTests, boolean otherLibraries) {
     /** Whether a changed method that was not checked keeps the report from passing. */
     public boolean requiresAllChanges() {
-        return allChanges || lacksModules;
+        return allChanges || lacksModules || missingTestsMatter();
+    }
+
+    private boolean missingTestsMatter() {
+        return missingTests.stream().anyMatch(tests -> tests.mayHaveRunChange() || otherLibraries);
     }
 
     /** The exit code that replaces a pass if too little was checked; empty if the outcome stands. */
     public Optional<ExitCode> overrule(ExitCode outcome, boolean checkedNothing, boolean missedChanges) {
-        boolean gaps = checkedNothing || (requiresAllChanges() && missedChanges) || (lacksModules && otherLibraries);
-        return Optional.of(ExitCode.NOT_COMPARABLE).filter(any -> gaps && outcome == ExitCode.WITHIN_LIMITS);
+        boolean gaps = checkedNothing
+                || (requiresAllChanges() && missedChanges)
+                || (lacksModules && otherLibraries)
+                || missingTestsMatter();
+        return gaps && outcome == ExitCode.WITHIN_LIMITS ? Optional.of(ExitCode.NOT_COMPARABLE) : Optional.empty();
     }
 
     /** The exit code of a suite or scenario after some of its broken limits have been accepted. */

@@ -46,6 +46,7 @@ final class SuiteCacheIT {
             List.of(),
             List.of(),
             List.of(SKIPPED),
+            List.of(),
             new BuiltCode(Map.of()),
             new SavedMethodCosts(List.of(), Map.of()),
             List.of("A note."));
@@ -248,9 +249,11 @@ final class SuiteCacheIT {
     private static CountedSuites passing(Set<ReportedTest> tests) {
         return new CountedSuites(
                 Map.of(),
-                new TestOutcomes(tests, Set.of(), Map.of()),
+                new TestOutcomes(tests, Set.of(), Set.of(), Map.of()),
                 List.of(),
                 List.of(),
+                List.of(),
+                false,
                 Map.of(),
                 Map.of(),
                 new BuildResult(

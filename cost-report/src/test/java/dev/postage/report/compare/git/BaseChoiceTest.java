@@ -62,7 +62,7 @@ final class BaseChoiceTest {
     @CsvSource({"release, A", "main, B", "HEAD, T", "HEAD~2, A", "origin/main, B"})
     void findsTheMergeBaseWithANamedRevision(String revision, String expected) throws Exception {
         sh("git branch -f main main~2");
-        assertThat(subject(choose(BaseChoice.mergeBase(Optional.of(revision), environment))))
+        assertThat(subject(choose(BaseChoice.mergeBase(Optional.of(revision), environment, /* onServer= */ false))))
                 .isEqualTo(expected);
     }
 
@@ -112,7 +112,7 @@ final class BaseChoiceTest {
     }
 
     private BaseChoice.Base byDefault() throws Exception {
-        return choose(BaseChoice.mergeBase(Optional.empty(), environment));
+        return choose(BaseChoice.mergeBase(Optional.empty(), environment, /* onServer= */ false));
     }
 
     private BaseChoice.Base choose(BaseChoice choice) throws Exception {

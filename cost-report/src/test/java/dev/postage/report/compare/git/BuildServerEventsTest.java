@@ -72,7 +72,7 @@ final class BuildServerEventsTest {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         BaseChoice choice = variables.containsKey("EXACTLY")
                 ? BaseChoice.exactly(variables.get("EXACTLY"), variables)
-                : BaseChoice.mergeBase(Optional.ofNullable(variables.get("REF")), variables);
+                : BaseChoice.mergeBase(Optional.ofNullable(variables.get("REF")), variables, /* onServer= */ true);
 
         assertThat(outcome(choice)).as(event).matches(expected);
     }
