@@ -110,7 +110,7 @@ final class AgentInstaller {
         if (options.layout(unit) == CounterLayout.BUFFERS) {
             PostageHotSlots.enable();
             if (options.methods().isPresent()) {
-                PostageMethodCosts.enable();
+                PostageMethodCosts.enable(options.byLine());
             }
         }
         AllocatedBytes allocated = new AllocatedBytes();
@@ -184,7 +184,7 @@ final class AgentInstaller {
                 options.metrics(),
                 libraries,
                 oversized,
-                new LineClasses(options.lines(), options.methods().orElse(Set.of())),
+                new LineClasses(options.lines(), options.methods().orElse(Set.of()), options.byLine()),
                 options.apart() ? Optional.of(origins) : Optional.empty(),
                 startup,
                 startupWriter);

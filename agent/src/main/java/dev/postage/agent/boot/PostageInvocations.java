@@ -24,6 +24,9 @@ public final class PostageInvocations {
         PostageExecution execution = counting(state);
         if (execution != null) {
             if (execution.oneTimeDepth == 0) {
+                if (state.methodMeter != null) {
+                    state.methodMeter.oneTimeSteps++;
+                }
                 PostagePages.use(state, execution.sheet.oneTime);
             }
             execution.oneTimeDepth++;

@@ -12,6 +12,10 @@ public final class PostageMethodCosts {
     @Stable
     public static boolean on;
 
+    /** Whether the cost of a call leaves out that of the methods with rows which it leads to. */
+    @Stable
+    public static boolean byLine;
+
     /** By class number and slot, the column of a meter that it adds to; negative for none. */
     @Stable
     private static byte[][] columns;
@@ -22,7 +26,8 @@ public final class PostageMethodCosts {
     private PostageMethodCosts() {}
 
     /** To be called before any class is instrumented, in a JVM with buffers. */
-    public static void enable() {
+    public static void enable(boolean lines) {
+        byLine = lines;
         columns = new byte[4 * PostageHotSlots.MOST_CLASSES][];
         on = true;
     }

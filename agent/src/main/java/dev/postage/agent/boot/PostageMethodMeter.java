@@ -25,20 +25,29 @@ public final class PostageMethodMeter {
     /** The first of the events that only the innermost row is charged for. A pattern is an object too. */
     public static final int PATTERNS = 6;
 
+    /** The instructions of the regular expression compiler, which are among the {@link #INSTRUCTIONS} too. */
+    public static final int COMPILING = 13;
+
+    /** How many of its calls were not charged, because they set up a library. */
+    public static final int FIRST_USES = 14;
+
     /** The first of the events that all rows on the stack are charged for. */
-    public static final int STATEMENTS = 13;
+    public static final int STATEMENTS = 15;
 
     /** The size of the arrays and other objects that are measured as they are allocated. */
-    public static final int ARRAY_BYTES = 19;
+    public static final int ARRAY_BYTES = 21;
 
     /** The number of columns. */
-    public static final int WIDTH = 20;
+    public static final int WIDTH = 22;
 
     // A frame is the offset of its row, followed by these flags.
     static final int CALL_SITE = 1;
     static final int IN_SUPER_CALL = 2;
     private static final int OUTERMOST = 4;
     private static final int FLAG_BITS = 3;
+
+    /** A call that loads or initialises this many classes is taken to fill a library's caches too. */
+    private static final int ONE_TIME_STEPS_OF_FIRST_USE = 4;
 
     /** The rows, one after the other. Row 0 is unused. */
     public long[] cells = new long[WIDTH];
@@ -57,6 +66,14 @@ public final class PostageMethodMeter {
     long instructions;
     long objects;
     long arrayBytes;
+
+    /** How often one-time work has begun since an exclusive frame came to the top. */
+    int oneTimeSteps;
+
+    // the columns of that frame's row at that moment
+    private long instructionsBefore;
+    private long objectsBefore;
+    private long compilingBefore;
 
     /** By class number and by number within the class, the offset of the row; 0 if there is none. */
     private int[][] offsets = {};
@@ -91,10 +108,13 @@ public final class PostageMethodMeter {
 
     void push(int row, int flags) {
         boolean outermost = cells[row + DEPTH]++ == 0;
-        if (outermost) {
-            cells[row + INSTRUCTIONS] -= instructions;
-            cells[row + OBJECTS] -= objects;
-            cells[row + ARRAY_BYTES] -= arrayBytes;
+        if (isExclusive(stack[top])) {
+            var unused = stopCharging(stack[top] >> FLAG_BITS);
+        }
+        if (isExclusive(flags)) {
+            startCharging(row);
+        } else if (outermost) {
+            addTotals(row, -1);
         }
         stack[++top] = row << FLAG_BITS | flags | (outermost ? OUTERMOST : 0);
     }
@@ -112,15 +132,50 @@ public final class PostageMethodMeter {
     void pop(boolean thrown) {
         int frame = stack[top--];
         int row = frame >> FLAG_BITS;
-        if ((frame & OUTERMOST) != 0) {
-            cells[row + INSTRUCTIONS] += instructions;
-            cells[row + OBJECTS] += objects;
-            cells[row + ARRAY_BYTES] += arrayBytes;
-            if (thrown) {
-                cells[row + THROWN]++;
-            }
+        if (isExclusive(frame)) {
+            cells[row + FIRST_USES] += stopCharging(row) || (frame & OUTERMOST) == 0 ? 0 : 1;
+        } else if ((frame & OUTERMOST) != 0) {
+            addTotals(row, 1);
+        }
+        if (isExclusive(stack[top])) {
+            startCharging(stack[top] >> FLAG_BITS);
+        }
+        if ((frame & OUTERMOST) != 0 && thrown) {
+            cells[row + THROWN]++;
         }
         cells[row + DEPTH]--;
+    }
+
+    /** Whether a frame is only charged while it is on top. */
+    private static boolean isExclusive(int frame) {
+        return PostageMethodCosts.byLine && (frame & CALL_SITE) != 0;
+    }
+
+    private void startCharging(int row) {
+        oneTimeSteps = 0;
+        instructionsBefore = cells[row + INSTRUCTIONS];
+        objectsBefore = cells[row + OBJECTS];
+        compilingBefore = cells[row + COMPILING];
+        addTotals(row, -1);
+    }
+
+    /** Returns false if the work since {@link #startCharging} was a first use, and is therefore dropped. */
+    private boolean stopCharging(int row) {
+        addTotals(row, 1);
+        if (oneTimeSteps < ONE_TIME_STEPS_OF_FIRST_USE) {
+            return true;
+        }
+        cells[row + INSTRUCTIONS] = instructionsBefore;
+        cells[row + OBJECTS] = objectsBefore;
+        cells[row + COMPILING] = compilingBefore;
+        return false;
+    }
+
+    /** @param sign -1 when a row begins to be charged, and 1 when that ends */
+    private void addTotals(int row, int sign) {
+        cells[row + INSTRUCTIONS] += sign * instructions;
+        cells[row + OBJECTS] += sign * objects;
+        cells[row + ARRAY_BYTES] += sign * arrayBytes;
     }
 
     boolean isOnTop(int row) {
@@ -138,6 +193,7 @@ public final class PostageMethodMeter {
     /** Events are rare, so walking the stack for each is cheaper than a running total for every kind. */
     void event(int column, long amount) {
         objects += column == PATTERNS ? amount : 0;
+        instructions += column == COMPILING ? amount : 0;
         if (column < STATEMENTS) {
             cells[(stack[top] >> FLAG_BITS) + column] += amount;
             return;

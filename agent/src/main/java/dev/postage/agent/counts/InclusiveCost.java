@@ -4,7 +4,8 @@ import java.util.Map;
 
 /**
  * What a method of the project, or one call in it, cost in all runs of a test or request. It includes callees and
- * lambdas, but no one-time work.
+ * lambdas, but no one-time work. With the agent option {@code methods=lines}, the instructions and objects of a call
+ * leave out those of the project's methods, tests and mocks.
  *
  * @param method for a call, its descriptor ends with a {@link SourceSite}
  * @param entries how often it began while it was not on the stack, including the {@link #DEFERRED} times
@@ -23,6 +24,12 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
 
     /** It compiled a regular expression. */
     public static final String PATTERNS = "patterns";
+
+    /** Most of the instructions that went into compiling those; only with the agent option {@code methods=lines}. */
+    public static final String COMPILING = "compiling";
+
+    /** A call set up a library, and its instructions and objects are left out; only with {@code methods=lines}. */
+    public static final String FIRST_USES = "first.uses";
 
     /**
      * The bytes of the arrays that it allocated. Most other objects only get their size when the counts are written.

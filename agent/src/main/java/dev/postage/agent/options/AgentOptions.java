@@ -52,6 +52,7 @@ import java.util.regex.Pattern;
  * @param longTimeouts whether the timeouts of test frameworks are extended
  * @param skipsFailures whether a test's run has no cost if it ends with an exception
  * @param methods the names of the changed source files, if the project's methods are totalled with their callees
+ * @param byLine whether every call in them gets its own cost too, without that of the project's other code
  */
 public record AgentOptions(
         Path out,
@@ -88,7 +89,8 @@ public record AgentOptions(
         long snapshotSeconds,
         boolean longTimeouts,
         boolean skipsFailures,
-        Optional<Set<String>> methods) {
+        Optional<Set<String>> methods,
+        boolean byLine) {
 
     /**
      * Reads the text after {@code -javaagent:jar=}.

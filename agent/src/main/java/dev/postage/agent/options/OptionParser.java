@@ -53,6 +53,7 @@ final class OptionParser {
     private boolean held;
     private Optional<Set<String>> methods = Optional.empty();
     private boolean methodsGiven;
+    private boolean byLine;
     private boolean longTimeouts;
     private boolean skipsFailures;
     private String requests = "";
@@ -197,14 +198,16 @@ final class OptionParser {
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
                 longTimeouts,
                 skipsFailures,
-                !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods);
+                !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods,
+                byLine);
     }
 
     private void setMethods(String key, String value) {
         methodsGiven = true;
+        byLine = value.equals("lines");
         methods = switch (value) {
             case "off" -> Optional.empty();
-            case "on" -> Optional.of(Set.of());
+            case "on", "lines" -> Optional.of(Set.of());
             default -> Optional.of(OptionValues.linesOf(key, value));
         };
     }

@@ -25,6 +25,7 @@ import dev.postage.agent.instrument.metric.ExtraMetric;
 import dev.postage.agent.instrument.rewrite.AgentLaunchVisitor;
 import dev.postage.agent.instrument.rewrite.UncountedCodeTracer;
 import dev.postage.agent.instrument.rewrite.UncountedPassTracer;
+import dev.postage.agent.library.Libraries;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.sites.SiteRegistry;
@@ -278,7 +279,10 @@ public final class CountingTransformer implements ClassFileTransformer {
         byte[] classFile = origins.isEmpty() ? original : origins.get().withTestsMarked(original, domain);
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
         boolean metered = PostageMethodCosts.on && ClassOrigins.isMainCode(className, domain);
-        Detail detail = lines.detailOf(className, classFile, metered);
+        // the main code must not pay for the tests and mocks that it calls
+        boolean ofTests = PostageMethodCosts.byLine
+                && (ClassOrigins.isTestCode(className, domain) || Libraries.isMockHandler(className));
+        Detail detail = ofTests ? Detail.METHODS : lines.detailOf(className, classFile, metered);
         byte[] key = extra.cacheKey(classFile, detail == Detail.NONE ? points : points + " " + detail.name());
         InstrumentedClass instrumented = cache.find(key).orElse(null);
         if (instrumented == null) {

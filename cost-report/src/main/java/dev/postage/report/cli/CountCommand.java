@@ -3,13 +3,17 @@ package dev.postage.report.cli;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.LoadOptions;
+import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.options.ReportOptions;
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.ProjectRun;
 import dev.postage.report.cli.session.WrittenReport;
+import dev.postage.report.compare.builds.Build;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Expectation;
+import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -18,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,10 +31,14 @@ import picocli.CommandLine.Parameters;
 /** {@code postage count}: measures a program that is given on the command line. */
 @Command(
         name = "count",
-        description =
-                "Measures the cost per message of a program, per request of a service, or per operation of JMH benchmarks.",
-        customSynopsis = "postage count [OPTIONS] -- PROGRAM",
+        description = {
+            "Finds the most expensive lines of a project, from its tests.",
+            "Given a program, it measures the cost per message, per request of a service, or per"
+                    + " operation of JMH benchmarks."
+        },
+        customSynopsis = {"postage count [--tests -- BUILD_ARGUMENTS]", "       postage count [OPTIONS] -- PROGRAM"},
         footer = {
+            "  postage count",
             "  postage count -- -cp target/classes com.example.Import {n}",
             "  postage count --baseline main -- -jar benchmarks.jar",
             "  postage count --load './load.sh {port} {n}' -- -jar app.jar --port={port}",
@@ -38,6 +47,19 @@ import picocli.CommandLine.Parameters;
             "  postage count --sizes 10,20,40,80 -- -jar app.jar --rows={n} --width={size}"
         })
 final class CountCommand extends LaunchingCommand {
+
+    /** The options that apply to the tests of a project. */
+    private static final Set<String> FOR_TESTS =
+            Set.of("--tests", "--include", "--json", "--markdown", "--verbose", "--lines", "--no-advice");
+
+    @Option(names = "--tests", description = ProjectRun.HELP)
+    private boolean tests;
+
+    @Option(
+            names = "--include",
+            paramLabel = "PATH_OR_GLOB",
+            description = "With the tests of a project: a file that Git ignores, but the build needs; can be repeated.")
+    private List<String> included = new ArrayList<>();
 
     @Mixin
     private ProgramOptions program = new ProgramOptions();
@@ -77,11 +99,33 @@ final class CountCommand extends LaunchingCommand {
 
     @Override
     public Integer call() throws LaunchException, IOException, InterruptedException {
-        return written().document().exitCode();
+        return written().exitCode();
     }
 
     /** Measures, and writes the result wherever it was asked for. */
-    WrittenReport written() throws LaunchException, IOException, InterruptedException {
+    ReportDocument written() throws LaunchException, IOException, InterruptedException {
+        Optional<String> forProgram = optionBesides(FOR_TESTS);
+        if (!tests && (!words.isEmpty() || forProgram.isPresent() || !Build.isIn(console.directory()))) {
+            if (!included.isEmpty()) {
+                throw new UsageException(
+                        "--include only applies to the tests of a project. Add --tests, or leave it out");
+            }
+            return measured().document();
+        }
+        if (forProgram.isPresent()) {
+            throw new UsageException(forProgram.get() + " applies to a program, and --tests measures none."
+                    + " To keep tests from getting more expensive, use 'postage compare'");
+        }
+        return new ProjectRun(
+                        console,
+                        cleanup,
+                        PositionalArguments.of(spec.commandLine(), words).forBuild(),
+                        included)
+                .lines(reporting.writer(console), reporting.noAdvice());
+    }
+
+    /** Measures the program, and writes the result. */
+    WrittenReport measured() throws LaunchException, IOException, InterruptedException {
         ScenarioPlan plan = program.plan(words, console);
         if (varies && (exact || reporting.prove())) {
             throw new UsageException((exact ? "--exact" : "--prove")

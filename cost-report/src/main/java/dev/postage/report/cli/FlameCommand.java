@@ -12,6 +12,8 @@ import dev.postage.report.cli.options.TreeOptions;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.FlameOutput;
 import dev.postage.report.cli.session.GraphSubject;
+import dev.postage.report.cli.session.ProjectRun;
+import dev.postage.report.cli.session.SuiteFlame;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.launch.Cleanup;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,12 +36,14 @@ import picocli.CommandLine.Parameters;
         description = "Draws a flame graph of the cost per message. Every call is counted rather than sampled, and"
                 + " start-up is left out.",
         customSynopsis = {
-            "postage flame [OPTIONS] SCENARIO [N]",
+            "postage flame [--tests -- BUILD_ARGUMENTS]",
+            "       postage flame [OPTIONS] SCENARIO [N]",
             "       postage flame [OPTIONS] [N] -- PROGRAM",
             "       postage flame --diff BEFORE.tree AFTER.tree [OPTIONS]"
         },
         sortOptions = false,
         footer = {
+            "  postage flame",
             "  postage flame -- -cp app.jar com.example.Import {n}",
             "  postage flame --inside 'com.example.Import#row' -- -jar app.jar --rows={n}",
             "  postage flame raw -o raw.html",
@@ -67,6 +72,9 @@ final class FlameCommand extends LaunchingCommand {
                 "Default: flame.html"
             })
     private Path output = Path.of("flame.html");
+
+    @Option(names = "--tests", description = ProjectRun.HELP)
+    private boolean tests;
 
     @Mixin
     private TreeOptions treeOptions = new TreeOptions();
@@ -126,7 +134,17 @@ final class FlameCommand extends LaunchingCommand {
         FlameOutput file =
                 FlameOutput.of(DefaultPage.require(spec, console.directory().resolve(output)));
         CallTreeGraph graph = new CallTreeGraph(console, file, treeOptions.metric(), byOwner);
-        if (compared.isEmpty()) {
+        Optional<String> forProgram = optionBesides(Set.of("--tests", "--output", "--metric"));
+        if (tests && forProgram.isPresent()) {
+            throw new UsageException(forProgram.get() + " applies to a program, and --tests measures none");
+        } else if (tests || (words.isEmpty() && forProgram.isEmpty() && ProjectRun.isDefault(console))) {
+            new ProjectRun(
+                            console,
+                            cleanup,
+                            PositionalArguments.of(spec.commandLine(), words).forBuild(),
+                            List.of())
+                    .draw(new SuiteFlame(console.directory().resolve(output), treeOptions.metric()));
+        } else if (compared.isEmpty()) {
             PositionalArguments arguments = PositionalArguments.of(spec.commandLine(), words);
             Optional<Long> messages = arguments.messages();
             GraphSubject subject = source.subject(arguments, program, console);

@@ -2,9 +2,12 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.launch.Cleanup;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /** A subcommand that starts programs. */
@@ -19,5 +22,13 @@ abstract class LaunchingCommand implements Callable<Integer> {
     LaunchingCommand(Console console, Cleanup cleanup) {
         this.console = console;
         this.cleanup = cleanup;
+    }
+
+    /** The first option on the command line that has none of these names. */
+    Optional<String> optionBesides(Set<String> names) {
+        return spec.commandLine().getParseResult().matchedOptions().stream()
+                .map(OptionSpec::longestName)
+                .filter(name -> !names.contains(name))
+                .findFirst();
     }
 }

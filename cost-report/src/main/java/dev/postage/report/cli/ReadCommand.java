@@ -14,10 +14,17 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SuiteLineCosts;
+import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.section.table.Verbosity;
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.SourceFiles;
+import dev.postage.report.measure.WasteSearch;
 import dev.postage.report.measure.suite.NoTestsException;
 import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.measure.suite.SuiteLineSearch;
 import dev.postage.report.measure.suite.SuiteReader;
+import dev.postage.report.runs.SourceVersion;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
@@ -217,10 +224,16 @@ final class ReadCommand implements Callable<Integer> {
         if (baseline.isPresent() && judged.baseline().isEmpty()) {
             console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");
         }
-        ReportDocument report = savedBaseline.isPresent() && !requireChecked
-                ? ReportDocument.of(judged, true)
-                : new Account(ReportDocument.of(judged, savedBaseline.isPresent())).settled(requireChecked);
-
+        Optional<SuiteLineCosts> lines = new SuiteLineSearch(
+                        new WasteSearch(
+                                new ClassFiles(List.of()), new SourceFiles(console.directory(), console.environment())),
+                        List.of(),
+                        (type, file) ->
+                                SourceVersion.unknown("Only 'postage report' knows what the tests were compiled from."))
+                .in(suite);
+        ReportDocument result = ReportDocument.of(TestSuite.of(judged, savedBaseline.isPresent(), lines));
+        ReportDocument report =
+                savedBaseline.isPresent() && !requireChecked ? result : new Account(result).settled(requireChecked);
         return new Result(report, Optional.of(suite).filter(any -> graph.isPresent() || savedBaseline.isPresent()));
     }
 

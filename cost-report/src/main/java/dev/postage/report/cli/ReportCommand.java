@@ -7,6 +7,7 @@ import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.FlameLinks;
 import dev.postage.report.cli.session.KeptResults;
 import dev.postage.report.cli.session.PageSources;
+import dev.postage.report.cli.session.ProjectRun;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.document.DocumentException;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Unmatched;
         description = {
             "Writes a self-contained HTML report: the cost per message, where it goes, and what grew.",
             "FILE is a result that another command saved with --json. Without one, it first measures the"
-                    + " scenarios in postage.yaml, or the program after '--'.",
+                    + " scenarios in postage.yaml, the program after '--', or else the tests of the project.",
             "With --details, it prints all details of an earlier result instead, and measures nothing."
         },
         customSynopsis = {
@@ -47,6 +48,7 @@ import picocli.CommandLine.Unmatched;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
+            "  postage report",
             "  postage report -- -cp app.jar com.example.Import {n}",
             "  postage report result.json -o report.html",
             "  postage report --scenario 'raw*' --baseline main -o report.html"
@@ -170,14 +172,16 @@ final class ReportCommand implements Callable<Integer> {
         if (words.stream().noneMatch(word -> word.matches("--(no-)?lines(=.*)?"))) {
             words.add(0, "--lines");
         }
-        if (typed.program().isEmpty()) {
+        boolean tests = words.contains("--tests")
+                || (ProjectRun.isDefault(console) && words.stream().noneMatch(word -> word.startsWith("--config")));
+        if (typed.program().isEmpty() && !tests) {
             CheckCommand scenarios = parsed("check", words).getCommand();
             return scenarios.written(EXAMPLE).document();
         }
         words.add("--");
-        words.addAll(typed.program().get());
-        CountCommand program = parsed("count", words).getCommand();
-        return program.written().document();
+        words.addAll(typed.program().orElse(List.of()));
+        CountCommand count = parsed("count", words).getCommand();
+        return count.written();
     }
 
     private CommandLine parsed(String command, List<String> words) {

@@ -76,6 +76,11 @@ public record BranchComparison(
         BaseChoice.Base chosen = choice.choose(repository, now.hash());
         chosenBase.accept(chosen.description());
         Commit base = new Commit(chosen.name(), chosen.hash());
+        if (repository.changedFiles(base.hash(), now.hash()).isEmpty()) {
+            meter.engines()
+                    .note("nothing has changed since " + base.name()
+                            + ", so this run only fills the cache. Ctrl-C stops it");
+        }
         CommitMessages accepting = CommitMessages.of(repository.messagesSince(base.hash()));
         accepting.warnings().forEach(meter.engines()::note);
         SuiteCache cache = new SuiteCache(repository, environment, meter.engines()::note);

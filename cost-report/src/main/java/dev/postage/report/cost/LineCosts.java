@@ -32,6 +32,7 @@ import java.util.function.BiFunction;
  * @param system the {@link SystemWork} in the steady cost
  * @param calls the trees that the lines come from, to compare with those of another version
  * @param waste the avoidable work in the steady cost
+ * @param hotSpots by the position of a line, the method and jar of a library that most of its cost is in
  * @param sources what the lines were compiled from, by the binary name of their class
  */
 public record LineCosts(
@@ -44,6 +45,7 @@ public record LineCosts(
         Counts system,
         CallTrees calls,
         List<Waste> waste,
+        Map<String, String> hotSpots,
         Map<String, SourceVersion> sources) {
     /** The run was not made. */
     public static final LineCosts NONE = new LineCosts(List.of(), Map.of(), List.of(), Optional.empty());
@@ -67,6 +69,7 @@ public record LineCosts(
                 Counts.ZERO,
                 CallTrees.NONE,
                 List.of(),
+                Map.of(),
                 Map.of());
     }
 
@@ -82,6 +85,7 @@ public record LineCosts(
                 SystemWork.in(tree),
                 CallTrees.NONE,
                 List.of(),
+                Map.of(),
                 Map.of());
     }
 
@@ -97,6 +101,7 @@ public record LineCosts(
                 system,
                 calls,
                 waste,
+                hotSpots,
                 sources);
     }
 
@@ -118,23 +123,39 @@ public record LineCosts(
     }
 
     private LineCosts with(CallTrees trees) {
-        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, trees, waste, sources);
+        return new LineCosts(
+                lines, owners, cold, problem, leaks, smallerSizes, system, trees, waste, hotSpots, sources);
     }
 
     /** These lines, and the holders of the retained memory. */
     public LineCosts withLeaks(Leaks found) {
         return new LineCosts(
-                lines, owners, cold, problem, Optional.of(found), smallerSizes, system, calls, waste, sources);
+                lines,
+                owners,
+                cold,
+                problem,
+                Optional.of(found),
+                smallerSizes,
+                system,
+                calls,
+                waste,
+                hotSpots,
+                sources);
     }
 
     /** These lines, and those at the smaller sizes. */
     public LineCosts withSmallerSizes(Map<Long, List<MeasuredLine>> bySize) {
-        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system, calls, waste, sources);
+        return new LineCosts(lines, owners, cold, problem, leaks, bySize, system, calls, waste, hotSpots, sources);
     }
 
     /** These lines, and the waste in them. */
     public LineCosts withWaste(List<Waste> found) {
-        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, found, sources);
+        return withWaste(found, hotSpots);
+    }
+
+    /** The same with their {@link #hotSpots}. */
+    public LineCosts withWaste(List<Waste> found, Map<String, String> spots) {
+        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, found, spots, sources);
     }
 
     /** These lines, and their sources, which {@code versions} looks up by class name and file name. */
@@ -144,7 +165,7 @@ public record LineCosts(
                 .map(MeasuredLine::place)
                 .filter(place -> !place.file().isEmpty())
                 .forEach(place -> found.put(place.className(), versions.apply(place.className(), place.file())));
-        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, waste, found);
+        return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, waste, hotSpots, found);
     }
 
     /** These lines without the waste at some {@linkplain Waste#isAt places}. */

@@ -50,6 +50,18 @@ public record MethodLines(String className, String method, String file, SourceVe
         return line.className().equals(className) && line.method().equals(method);
     }
 
+    /** The method of a line, given the costs of its lines. */
+    public static MethodLines of(LineCost place, SourceVersion source, List<LineCost> costs) {
+        Map<Integer, Line> lines = new TreeMap<>();
+        costs.stream()
+                .filter(cost -> cost.line() > 0)
+                .forEach(cost -> lines.merge(
+                        cost.line(),
+                        new Line(cost.line(), cost.description(), cost.counts(), Optional.empty()),
+                        Line::plus));
+        return new MethodLines(place.className(), place.method(), place.file(), source, List.copyOf(lines.values()));
+    }
+
     /** The methods with culprits, then those with advice, then those with a line that takes or changed by 1 %. */
     static List<MethodLines> of(Judged judged, Culprits culprits, List<LineCost> costliest) {
         LineCosts all = judged.cost().lines();

@@ -148,7 +148,7 @@ public record ReportDocument(
      * @param saving whether the suite is being saved as a baseline, which affects its exit code
      */
     public static ReportDocument of(JudgedSuite suite, boolean saving) {
-        return of(SuiteBuilder.suite(suite, suite.exitCode(saving)));
+        return of(TestSuite.of(suite, saving, Optional.empty()));
     }
 
     /** A report on this suite alone. */

@@ -109,6 +109,10 @@ public record SourceLines(
         List<LineCost> all = cost.lines().lines().stream()
                 // an allocation takes few instructions, and should still describe its line
                 .map(line -> line.cost(counts -> counts.instructions() + counts.bytes()))
+                .map(line -> line.onPath(
+                        List.of(),
+                        Stream.ofNullable(cost.lines().hotSpots().get(line.position()))
+                                .toList()))
                 .toList();
         Set<String> wasteful = cost.lines().waste().stream()
                 .map(waste -> waste.payer().position())

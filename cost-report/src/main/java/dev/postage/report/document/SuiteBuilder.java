@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class SuiteBuilder {
     private SuiteBuilder() {}
 
-    static TestSuite suite(JudgedSuite judged, ExitCode exitCode) {
+    static TestSuite suite(JudgedSuite judged, ExitCode exitCode, Optional<SuiteLineCosts> lines) {
         SuiteCost cost = judged.cost();
         return new TestSuite(
                 Optional.empty(),
@@ -56,7 +56,8 @@ final class SuiteBuilder {
                 cost.snapshots(),
                 cost.libraryWarnings(),
                 NotCompared.of(judged),
-                Optional.of(Checked.of(judged)));
+                Optional.of(Checked.of(judged)),
+                lines);
     }
 
     private static TestSuite.Cause cause(GrowthCause cause) {

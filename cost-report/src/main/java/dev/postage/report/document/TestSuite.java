@@ -13,6 +13,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
@@ -50,6 +51,7 @@ import java.util.stream.Collectors;
  * @param snapshots the names of the files that were written while their JVMs were still running
  * @param libraryWarnings the agent's sentences about libraries that it does not support
  * @param account JSON of earlier releases does not have it
+ * @param lines present if the tests were counted by source line
  */
 public record TestSuite(
         Optional<String> label,
@@ -73,7 +75,8 @@ public record TestSuite(
         @OmittedIfEmpty List<String> snapshots,
         @OmittedIfEmpty List<String> libraryWarnings,
         Optional<NotCompared> notCompared,
-        Optional<Checked> account) {
+        Optional<Checked> account,
+        Optional<SuiteLineCosts> lines) {
 
     /** The JSON property that lists the tests. Only a suite has it. */
     static final String TESTS = "points";
@@ -216,6 +219,15 @@ public record TestSuite(
      */
     public record Condition(String before, String now) {}
 
+    /**
+     * The result of a suite, with the costs of its lines if they were counted.
+     *
+     * @param saving whether a baseline is being saved
+     */
+    public static TestSuite of(JudgedSuite judged, boolean saving, Optional<SuiteLineCosts> lines) {
+        return SuiteBuilder.suite(judged, judged.exitCode(saving), lines);
+    }
+
     /** The metrics that were measured, the standard ones first. */
     public List<MetricId> metrics() {
         return MetricId.standardAnd(extraMetrics.stream().map(MetricId::label).toList());
@@ -307,6 +319,7 @@ public record TestSuite(
                 snapshots,
                 libraryWarnings,
                 notCompared,
-                otherAccount);
+                otherAccount,
+                lines);
     }
 }

@@ -57,13 +57,14 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
                     tree(cost, cost.figures().messages(), cost.figures().steady(), classes);
             warnIfRough(cost, withEntries);
             CallTree tree = MethodEntries.removedFrom(withEntries);
-            return LineCosts.of(tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
+            LineCosts lines = LineCosts.of(
+                            tree, owners.with(OwnCode.of(cost.runs().fingerprint())))
                     .withSources(sources::of)
                     .withMethods(
                             new TreeMethods(new ClassFiles(runs.plan().program().classPath())::find).in(withEntries))
                     .withCalls(CallSites.of(tree, classes), CallSites.NONE)
-                    .withSmallerSizes(smallerSizes(cost, classes))
-                    .withWaste(new WasteSearch(runs.plan().program()).in(tree, cost));
+                    .withSmallerSizes(smallerSizes(cost, classes));
+            return new WasteSearch(runs.plan().program()).addTo(lines, tree, cost);
         } catch (LaunchException e) {
             runs.listener().warning("The source lines could not be measured: " + e.getMessage());
             return LineCosts.failed(e.getMessage());

@@ -78,11 +78,9 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
                                                     rowOf(row),
                                                     round,
                                                     withBackground,
-                                                    tree -> LineCosts.of(tree, owners)
-                                                            .withWaste(
-                                                                    repeats.test(row)
-                                                                            ? List.of()
-                                                                            : waste.in(tree, row.cost())))
+                                                    tree -> repeats.test(row)
+                                                            ? LineCosts.of(tree, owners)
+                                                            : waste.addTo(LineCosts.of(tree, owners), tree, row.cost()))
                                             .withSources(sources::of)
                                             .withMethods(
                                                     ownTree(rowOf(row), round).flatMap(methods::in))

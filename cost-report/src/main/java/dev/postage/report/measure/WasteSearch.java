@@ -1,8 +1,10 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.waste.ChangedLineWaste;
+import dev.postage.report.cost.waste.LibraryCalls;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.cost.waste.WasteRule;
 import dev.postage.report.launch.Program;
@@ -11,13 +13,16 @@ import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceFiles;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.ServiceRow;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Applies the {@link WasteRule}s to a program, except where a comment in its source says not to. Not thread-safe. */
 public final class WasteSearch {
     private static final String MARKER = "postage:ignore";
 
+    private final ClassFiles classes;
     private final ArgumentLines arguments;
     private final SourceFiles sources;
 
@@ -26,6 +31,7 @@ public final class WasteSearch {
     }
 
     public WasteSearch(ClassFiles classes, SourceFiles sources) {
+        this.classes = classes;
         this.arguments = new ArgumentLines(classes);
         this.sources = sources;
     }
@@ -37,16 +43,21 @@ public final class WasteSearch {
                 .toList();
     }
 
-    /** @param tree the steady cost by line */
-    List<Waste> in(CallTree tree, Cost cost) {
+    /** Adds the waste to the lines of a steady cost, and the places in libraries where their cost goes. */
+    LineCosts addTo(LineCosts lines, CallTree tree, Cost cost) {
+        LibraryCalls libraries = new LibraryCalls(tree, classes::jarOf);
         boolean failing = cost.serviceRow()
                 .map(ServiceRow::name)
                 .filter(ServiceRounds::isError)
                 .isPresent();
-        return WasteRule.findIn(tree, cost.figures().messages(), arguments::of).stream()
-                .filter(waste -> !failing || !waste.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
-                .filter(waste -> !isMarked(waste.line()) && !isMarked(waste.payer()))
+        List<Waste> waste = Stream.concat(
+                        WasteRule.findIn(tree, cost.figures().messages(), arguments::of).stream(),
+                        libraries.waste().stream())
+                .filter(each -> !failing || !each.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
+                .filter(each -> !isMarked(each.line()) && !isMarked(each.payer()))
+                .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))
                 .toList();
+        return lines.withWaste(waste, libraries.hotSpots());
     }
 
     /** The comment is at the end of the line, or has the line above to itself. */

@@ -71,12 +71,18 @@ final class CulpritSearch {
                         .growth(cold ? CallTrees::cold : CallTrees::steady)
                         .map(calls -> parted(
                                 calls,
-                                phase.apply(judged.cost().figures()).minus(phase.apply(before.figures())),
+                                phase.apply(before.figures()),
+                                phase.apply(judged.cost().figures()),
                                 cold)))
                 .filter(found -> !found.lines().isEmpty());
     }
 
-    private Culprits parted(CallGrowth calls, Counts growth, boolean cold) {
+    private Culprits parted(CallGrowth calls, Counts before, Counts now, boolean cold) {
+        Counts growth = now.minus(before);
+        MetricId time = MetricId.time();
+        // an exception or a system call takes long with few instructions
+        boolean followsTime = time.of(before) > 0
+                && (double) time.of(growth) * before.instructions() > (double) growth.instructions() * time.of(before);
         List<MetricId> metrics = broken.isEmpty() ? List.of(Metric.BYTES, Metric.INSTRUCTIONS) : broken;
         List<LineCost> all = calls.lines();
         Map<LineCost, MetricId> chosen = new LinkedHashMap<>();
@@ -91,7 +97,11 @@ final class CulpritSearch {
         choose.accept(metrics.get(0), MAX_LINES);
         List<LineCost> named = chosen.keySet().stream()
                 .limit(MAX_LINES)
-                .map(line -> calls.explained(line, chosen.get(line)::of))
+                .map(line -> calls.explained(
+                        line,
+                        (followsTime && chosen.get(line) instanceof Metric && time.of(line.counts()) > 0
+                                        ? time
+                                        : chosen.get(line))::of))
                 .toList();
         return new Culprits(named, true, missesMost(all, growth, broken), cold);
     }

@@ -27,7 +27,7 @@ public final class CountSteps {
             CommandLine line = new CommandLine(count).setExpandAtFiles(false);
             Converters.register(line);
             line.parseArgs(arguments);
-            Report report = count.written().report();
+            Report report = count.measured().report();
             console.summary().print(report.exitCode().code());
             return report;
         }

@@ -66,6 +66,7 @@ final class RetainedMemoryIT {
         List<String> words = List.of(
                 "--at=1,200,400",
                 "--varies",
+                "--delivery=" + program + "#handle",
                 "--java=" + TestedJava.home(),
                 "--",
                 "-cp",

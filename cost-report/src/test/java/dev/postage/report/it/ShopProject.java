@@ -139,12 +139,23 @@ record ShopProject(Path folder) {
 
     /** Compares once, with this value of {@code POSTAGE_CACHE}. */
     CommandLineRun compare(String cache, String place, String... arguments) throws IOException {
+        return run(
+                cache,
+                place,
+                Stream.concat(Stream.of("compare", "main"), Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+
+    /** Runs any command in the project's folder. */
+    CommandLineRun postage(String... command) throws IOException {
+        return run(folder.resolve("cache").toString(), "", command);
+    }
+
+    private CommandLineRun run(String cache, String place, String... command) throws IOException {
         Map<String, String> variables = new HashMap<>(System.getenv());
         variables.put("POSTAGE_CACHE", cache);
         variables.remove("GITHUB_STEP_SUMMARY");
         TestConsole console = new TestConsole(folder.resolve("shop").resolve(place), variables);
-        String[] command = Stream.concat(Stream.of("compare", "main"), Stream.of(arguments))
-                .toArray(String[]::new);
         int exitCode = CommandLineRun.of(folder, Map.of(), unused -> console.execute(command))
                 .exitCode();
         return new CommandLineRun(exitCode, console.out(), console.err());

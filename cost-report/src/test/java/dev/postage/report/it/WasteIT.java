@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,7 +45,7 @@ final class WasteIT {
                 .map(waste -> waste.remedy())
                 .containsOnlyOnce(
                         "Return a value instead.",
-                        "Configure the factory once, and keep it.",
+                        "Configure the factory once for each thread, and keep it.",
                         "Test for this case before the call.");
         assertThat(out)
                 .containsOnlyOnce("What one message costs")
@@ -53,6 +54,59 @@ final class WasteIT {
                         "Throws and catches NumberFormatException, 4 times per message.",
                         "Waits for a peer in the loop around Wasteful.java:66, 4 times per message.");
         assertThat(out.lines()).hasSizeLessThanOrEqualTo(35);
+    }
+
+    @Test
+    void followsTheCostIntoALibraryAndTakesNoClassForAnotherOfItsName() throws Exception {
+        Path library = Sources.compile(folder.resolve("library"), jackson(), Map.of("Metrics", """
+            public class Metrics {
+                private final com.fasterxml.jackson.databind.ObjectMapper mapper = new com.fasterxml.jackson.databind.ObjectMapper();
+                public int count = 7;
+                public String serialize() throws Exception { return mapper.writeValueAsString(this); }
+            }
+            """));
+        assertThat(ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(
+                                System.out,
+                                System.err,
+                                "cf",
+                                folder.resolve("metrics-1.jar").toString(),
+                                "-C",
+                                library.toString(),
+                                "."))
+                .isZero();
+        String classPath = String.join(
+                File.pathSeparator, "classes", folder.resolve("metrics-1.jar").toString(), jackson());
+        Sources.compile(folder.resolve("classes"), classPath, Map.of("Main", """
+            public class Main {
+                public static void main(String[] args) throws Exception {
+                    for (int i = Integer.parseInt(args[0]); i > 0; i--) {
+                        Metrics metrics = new Metrics();
+                        metrics.serialize();
+                        new CsvMapper();
+                    }
+                }
+            }
+            class CsvMapper { CsvMapper() { String.format("%d rows", 7); } }
+            """));
+
+        String out = CommandLineRun.of(folder, "count", "--at", "1,20,40", "--", "-cp", classPath, "Main", "{n}")
+                .ends(0)
+                .out();
+
+        assertThat(out)
+                .containsPattern(
+                        "Main.java:4\\).*\\s+Metrics.<init> \\(metrics-1.jar\\) repeatedly builds an ObjectMapper.")
+                .containsPattern("Saves at least [5-9]\\d % of the instructions")
+                .containsPattern("Main.java:5\\).*\\s+Most of that is in \\S+ \\(jackson-databind")
+                .containsOnlyOnce("Saves");
+    }
+
+    private static String jackson() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(jar -> jar.contains("jackson-"))
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static List<String> marked(String source) {
@@ -64,10 +118,7 @@ final class WasteIT {
     }
 
     private CommandLineRun count(String source) throws IOException {
-        String jackson = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(jar -> jar.contains("jackson-"))
-                .collect(Collectors.joining(File.pathSeparator));
-
+        String jackson = jackson();
         Sources.compile(folder.resolve("classes"), jackson, Map.of("Wasteful", source));
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             new Thread(() -> echo(server)).start();

@@ -72,9 +72,18 @@ public final class ClassOrigins {
 
     /** Whether a class is from the project's main code, as far as the name of its folder or jar tells. */
     public static boolean isMainCode(String className, ProtectionDomain domain) {
+        return isOwn(className, domain, false);
+    }
+
+    /** The same for its tests. */
+    public static boolean isTestCode(String className, ProtectionDomain domain) {
+        return isOwn(className, domain, true);
+    }
+
+    private static boolean isOwn(String className, ProtectionDomain domain, boolean ofTests) {
         URL url = domain == null ? null : fileOf(className, domain);
         CodeLocation location = url == null ? null : new CodeLocation(0, url);
-        return location != null && location.own && !location.holdsTests();
+        return location != null && location.own && location.holdsTests() == ofTests;
     }
 
     /** Null for a class from the JDK or from no file. */

@@ -32,6 +32,8 @@ public final class MethodMeters {
             "file.bytes.read",
             "socket.writes",
             "socket.bytes.written",
+            InclusiveCost.COMPILING,
+            InclusiveCost.FIRST_USES,
             "sql.statements",
             "http.calls",
             "socket.roundtrips",
@@ -40,6 +42,7 @@ public final class MethodMeters {
             "file.operations",
             InclusiveCost.ARRAY_BYTES);
 
+    private static final String PATTERN = "java.util.regex.Pattern";
     private static final int COLUMN_BITS = 5;
     private static final int ROW_BITS = 24;
     private static final byte IGNORED = -1;
@@ -60,10 +63,11 @@ public final class MethodMeters {
         byte[] columns = new byte[sites.slots()];
         Arrays.fill(columns, IGNORED);
         for (MethodSite method : sites.methods()) {
-            columns[method.slot()] = PostageMethodMeter.INSTRUCTIONS;
+            boolean compiles = PostageMethodCosts.byLine && compilesPatterns(sites.className(), method.name());
+            columns[method.slot()] = (byte) (compiles ? PostageMethodMeter.COMPILING : PostageMethodMeter.INSTRUCTIONS);
         }
         for (AllocationSite site : sites.allocations()) {
-            boolean pattern = site.type().equals("java.util.regex.Pattern");
+            boolean pattern = site.type().equals(PATTERN);
             columns[site.slot()] = (byte) (pattern ? PostageMethodMeter.PATTERNS : PostageMethodMeter.OBJECTS);
             if (site.measured()) {
                 columns[site.slot() + 1] = PostageMethodMeter.ARRAY_BYTES;
@@ -73,6 +77,17 @@ public final class MethodMeters {
             columns[site.slot()] = site.metric() < BuiltInMetric.COUNT ? COLUMN_OF_METRIC[site.metric()] : IGNORED;
         }
         PostageMethodCosts.describe(classNumber, columns);
+    }
+
+    /** The nested classes of {@code Pattern} do the matching, once they have been built. */
+    private static boolean compilesPatterns(String className, String method) {
+        if (className.equals(PATTERN)) {
+            return !method.startsWith("match")
+                    && !method.startsWith("split")
+                    && !method.startsWith("lambda$")
+                    && !method.equals("inRange");
+        }
+        return className.startsWith(PATTERN) && (method.equals("<init>") || method.equals("study"));
     }
 
     /**
@@ -104,12 +119,22 @@ public final class MethodMeters {
             // a thread that wakes up meanwhile subtracts the running totals
             if (start > 0
                     && row[PostageMethodMeter.DEPTH] == 0
+                    && !isFree(row)
                     && row[PostageMethodMeter.ARRAY_BYTES] >= 0
                     && (row[PostageMethodMeter.INSTRUCTIONS] | row[PostageMethodMeter.OBJECTS]) >= 0) {
                 add(reading, entry >> ROW_BITS << COLUMN_BITS, row);
             }
         }
         return reading.build();
+    }
+
+    /** By line, a call of the project's own code costs nothing. A large suite would have millions of such rows. */
+    private static boolean isFree(long[] row) {
+        boolean free = PostageMethodCosts.byLine && row[PostageMethodMeter.INSTRUCTIONS] == 0;
+        for (int column = PostageMethodMeter.STATEMENTS; free && column < PostageMethodMeter.ARRAY_BYTES; column++) {
+            free = row[column] == 0;
+        }
+        return free;
     }
 
     /** The ID of each row's name, followed by the index of the row. */

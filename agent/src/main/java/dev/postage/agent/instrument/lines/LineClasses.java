@@ -11,14 +11,17 @@ public final class LineClasses {
     private final ClassPrefixes classes;
 
     private final Set<String> changedFiles;
+    private final boolean byLine;
 
     /**
      * Chooses by these options.
      *
      * @param names the classes to count by source line, as for {@link ClassPrefixes}
      * @param changedFiles the names of the source files whose calls are totalled
+     * @param byLine whether those of all files are
      */
-    public LineClasses(List<String> names, Set<String> changedFiles) {
+    public LineClasses(List<String> names, Set<String> changedFiles, boolean byLine) {
+        this.byLine = byLine;
         this.changedFiles = changedFiles;
         classes = new ClassPrefixes(names);
     }
@@ -26,7 +29,7 @@ public final class LineClasses {
     /** Initialises what splitting needs. Doing that later would use up the program's identity hash codes. */
     public void prepare() throws ClassNotFoundException {
         Class.forName(Detail.class.getName());
-        if (!classes.isEmpty() || !changedFiles.isEmpty()) {
+        if (!classes.isEmpty() || !changedFiles.isEmpty() || byLine) {
             Class.forName(SourceSite.class.getName());
             Class.forName(LineScanner.class.getName());
             Class.forName(LineDigests.class.getName());
@@ -40,7 +43,7 @@ public final class LineClasses {
         if (!metered) {
             return contains(className) ? Detail.LINES : Detail.NONE;
         }
-        return changedFiles.contains(LineScanner.fileOf(classFile)) ? Detail.CALLS : Detail.METHODS;
+        return byLine || changedFiles.contains(LineScanner.fileOf(classFile)) ? Detail.CALLS : Detail.METHODS;
     }
 
     /** Whether the class with this internal name is counted by source line. */

@@ -26,6 +26,18 @@ public record PositionalArguments(List<String> names, Optional<List<String>> pro
     }
 
     /**
+     * The arguments after {@code --}, for a command that passes them to a build.
+     *
+     * @throws UsageException if there are others
+     */
+    public List<String> forBuild() {
+        if (!names.isEmpty()) {
+            throw new UsageException("'" + names.get(0) + "' is unexpected. Arguments for the build go after '--'");
+        }
+        return program.orElse(List.of());
+    }
+
+    /**
      * The N of {@code SCENARIO [N]} or {@code [N] -- PROGRAM}.
      *
      * @throws UsageException if it is no number, or if something follows it

@@ -2,6 +2,8 @@ package dev.postage.report.cli.options;
 
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.Gate;
 import dev.postage.report.cli.session.ReportWriter;
@@ -153,16 +155,12 @@ public final class ReportOptions {
                 : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
         Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
         ReportWriter writer = new ReportWriter(
-                verbose.writer(session.console())
-                        .keepingResult()
-                        .to(Format.JSON, json)
-                        .to(Format.MARKDOWN, markdown)
-                        .showingLines(lines.orElse(false)),
+                writer(session.console()).showingLines(lines.orElse(false)),
                 baselines,
                 saved,
                 renewedBaseline.isPresent()
                         || (compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get())),
-                noAdvice.stream().map(Glob::new).toList());
+                noAdvice());
         return new Gate(
                 session,
                 compared,
@@ -174,6 +172,16 @@ public final class ReportOptions {
                 timed.isSet(),
                 lineRun(saved.isPresent()),
                 writer);
+    }
+
+    /** Writes to the terminal and to the files that were named. */
+    public DocumentWriter writer(Console console) {
+        return verbose.writer(console).keepingResult().to(Format.JSON, json).to(Format.MARKDOWN, markdown);
+    }
+
+    /** The lines and methods whose waste is left out. */
+    public List<Glob> noAdvice() {
+        return noAdvice.stream().map(Glob::new).toList();
     }
 
     private static boolean replaces(Baselines baselines, String name) throws IOException {

@@ -32,6 +32,7 @@ public final class DocumentWriter {
     private final Map<Format, Path> files = new EnumMap<>(Format.class);
     private boolean showsLines;
     private String previewed = "";
+    private String previewedStatements = "";
     private boolean noSource;
     private boolean keepsResult;
 
@@ -74,10 +75,12 @@ public final class DocumentWriter {
         return showsLines;
     }
 
-    /** Prints the main table ahead of the report, which then does not repeat it. */
+    /** Prints the main table and any repeated SQL ahead of the report, which then does not repeat them. */
     void preview(ReportDocument document) {
         previewed = TerminalReport.preview(document, console.coloured(terminal()));
-        terminal().print(new Annotations(console).plain(previewed));
+        previewedStatements =
+                previewed.isEmpty() ? "" : TerminalReport.repeatedStatements(document, console.coloured(terminal()));
+        terminal().print(new Annotations(console).plain(previewed + previewedStatements));
         terminal().flush();
     }
 
@@ -141,7 +144,8 @@ public final class DocumentWriter {
         String whole = showsLines
                 ? TerminalReport.withLines(document, coloured, verbose, hint)
                 : TerminalReport.render(document, coloured, new Verbosity(verbose, allTests), hint);
-        String text = whole.substring(whole.startsWith(previewed) ? previewed.length() : 0);
+        String text = whole.substring(whole.startsWith(previewed) ? previewed.length() : 0)
+                .replace(previewedStatements, "");
         Annotations annotations = new Annotations(console);
         console.summary().printAllButLastLine(terminal(), annotations.plain(text));
         terminal().print(annotations.of(document));

@@ -1,6 +1,6 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.git.IncludedFiles;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.XmlFile;
 import dev.postage.report.launch.Cleanup;
@@ -25,7 +25,7 @@ public final class Build {
     /** An argument whose value could be a secret, which the name of a test is not. */
     private static final Pattern SETTING = Pattern.compile("(?s)(?!-D(it\\.)?test=|--tests=).*=.*");
 
-    private final WorkingCopy repository;
+    private final String prefix;
     private final Path checkout;
     private final BuildExchange exchange;
     private final List<String> arguments;
@@ -43,11 +43,12 @@ public final class Build {
 
     /**
      * @param checkout the root of the checkout; temporary files go beside its parent
+     * @param prefix the path from there to the user's folder
      * @param arguments the user's, for the build tool
      * @param scenarios whether to build what scenarios and cost tests need
      */
-    public Build(WorkingCopy repository, Path checkout, List<String> arguments, boolean scenarios, Cleanup cleanup) {
-        this.repository = repository;
+    public Build(Path checkout, String prefix, List<String> arguments, boolean scenarios, Cleanup cleanup) {
+        this.prefix = prefix;
         this.checkout = checkout;
         this.exchange = new BuildExchange(checkout.getParent().resolveSibling("exchange"));
         this.arguments = List.copyOf(arguments);
@@ -56,6 +57,16 @@ public final class Build {
                 .addArguments(
                         arguments.stream().filter(SETTING.asMatchPredicate()).toList());
         this.cleanup = cleanup;
+    }
+
+    /** Whether a folder has a build file of Maven or Gradle. */
+    public static boolean isIn(Path folder) {
+        return FILES.stream().map(folder::resolve).anyMatch(Files::isRegularFile);
+    }
+
+    /** Keeps the secrets in these files out of all messages and logs. */
+    public void hide(IncludedFiles included) throws IOException {
+        included.addTo(secrets);
     }
 
     /**
@@ -87,9 +98,7 @@ public final class Build {
      */
     public BuildResult run(TestSelection tests, boolean fresh, LongConsumer testsDone)
             throws LaunchException, IOException, InterruptedException {
-        if (first) {
-            repository.included().addTo(secrets);
-        }
+
         BuildResult result = runOnce(tests, testsDone);
         // both sides must be packaged alike, so the first one decides
         boolean mayNeedMore = first
@@ -147,8 +156,8 @@ public final class Build {
         if (facts.has("outside")) {
             throw new LaunchException(
                     "the build compiles into " + facts.values("outside").get(0)
-                            + ", which is outside the repository. Both commits would share that folder, and"
-                            + " replace your own classes in it, so Postage has left it alone. Give the build a"
+                            + ", which is outside the repository. Postage builds a copy, whose classes would"
+                            + " replace your own there, so it has left that folder alone. Give the build a"
                             + " folder inside the project, for example with a property or profile after '--'");
         }
         jdks.learn(facts);
@@ -187,13 +196,14 @@ public final class Build {
 
     /** The user's folder, or the nearest above it that has a build file. The first side decides, because it names the modules. */
     private Path folder() throws LaunchException {
-        folder = folder.or(() -> Stream.iterate(
-                        checkout.resolve(repository.prefix()), place -> place.startsWith(checkout), Path::getParent)
-                .filter(place -> FILES.stream().map(place::resolve).anyMatch(Files::isRegularFile))
-                .findFirst());
+        folder = folder.or(
+                () -> Stream.iterate(checkout.resolve(prefix), place -> place.startsWith(checkout), Path::getParent)
+                        .filter(Build::isIn)
+                        .findFirst());
         return folder.filter(Files::isDirectory)
                 .orElseThrow(() -> new LaunchException(
                         "there is no pom.xml, build.gradle or settings.gradle in this folder or above it."
-                                + " Run the command in a Maven or Gradle project that exists on both sides"));
+                                + " Run the command in a Maven or Gradle project,"
+                                + " which for a comparison must exist on both sides"));
     }
 }

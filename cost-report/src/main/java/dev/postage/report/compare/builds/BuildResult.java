@@ -1,10 +1,12 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.measure.suite.BuildFolders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,5 +89,16 @@ public record BuildResult(
                     module.name(), new BuildFolders(module.folder(), module.output(), module.layout()).classes(false));
         }
         return classes;
+    }
+
+    /** Those of the {@link #counts} folders into which a JVM has written its file. */
+    public Map<String, Path> writtenCounts() throws IOException {
+        Map<String, Path> written = new HashMap<>();
+        for (Map.Entry<String, Path> folder : counts.entrySet()) {
+            if (!FileTree.files(folder.getValue(), "*.counts").isEmpty()) {
+                written.put(folder.getKey(), folder.getValue());
+            }
+        }
+        return written;
     }
 }

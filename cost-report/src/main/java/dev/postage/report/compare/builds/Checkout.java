@@ -44,7 +44,11 @@ public final class Checkout {
         this.root = folder.resolve("checkout")
                 .resolve(Objects.toString(repository.root().getFileName(), "project"));
         this.build = new Build(
-                repository, root, options.buildArguments(), options.subject() != CommitOptions.Subject.TESTS, cleanup);
+                root,
+                repository.prefix(),
+                options.buildArguments(),
+                options.subject() != CommitOptions.Subject.TESTS,
+                cleanup);
         this.steps = steps;
     }
 
@@ -93,6 +97,9 @@ public final class Checkout {
             throws LaunchException, IOException, InterruptedException {
         switchTo(commit);
         boolean first = !builds.containsKey(commit);
+        if (builds.isEmpty()) {
+            build.hide(repository.included());
+        }
         String testing = step + " " + commit.name();
         steps.step(first ? "building " + commit.name() : testing);
         BuildResult result = build.run(tests, first, done -> {

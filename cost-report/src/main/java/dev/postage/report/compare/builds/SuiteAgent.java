@@ -4,6 +4,7 @@ import dev.postage.report.compare.tools.BuildWrapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -11,11 +12,9 @@ import java.util.stream.Stream;
  *
  * @param jar an absolute path
  * @param classCache an existing folder, which all modules and commits share
- * @param changedFiles lists the names of the files that the change has edited
- * @param longTimeouts whether the timeouts of tests are extended
- * @param skipsFailures whether a run that throws is left out, so that a retried test has only the attempt that passed
+ * @param options further options of the agent, each as {@code key=value}
  */
-public record SuiteAgent(Path jar, Path classCache, Path changedFiles, boolean longTimeouts, boolean skipsFailures) {
+public record SuiteAgent(Path jar, Path classCache, List<String> options) {
 
     /** Instrumented methods have larger frames. */
     private static final String STACK_SIZE = "-Xss8m";
@@ -52,12 +51,10 @@ public record SuiteAgent(Path jar, Path classCache, Path changedFiles, boolean l
 
     /** Adds its settings. The build puts the default options before its own, and replaces {@code {counts}} with a folder. */
     void writeTo(BuildExchange exchange) throws IOException {
-        exchange.set(
-                "agent",
-                List.of("-javaagent:" + jar + "=out={counts}/{pid}.counts,woven="
-                        + classCache.toString().replace(",", ",,") + ",methods="
-                        + changedFiles.toString().replace(",", ",,") + (longTimeouts ? ",timeouts=long" : "")
-                        + (skipsFailures ? ",failures=skip" : "")));
+        String all = Stream.concat(Stream.of("out={counts}/{pid}.counts", "woven=" + classCache), options.stream())
+                .map(option -> option.replace(",", ",,"))
+                .collect(Collectors.joining(","));
+        exchange.set("agent", List.of("-javaagent:" + jar + "=" + all));
         exchange.set(
                 "default-options",
                 Stream.concat(Stream.of(STACK_SIZE, NO_FUZZING_PROBES), JIT_OPTIONS.stream())

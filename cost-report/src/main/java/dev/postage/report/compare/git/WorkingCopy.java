@@ -1,5 +1,6 @@
 package dev.postage.report.compare.git;
 
+import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -83,6 +84,12 @@ public final class WorkingCopy {
             throw repository.missing(revision);
         }
         return commit.get();
+    }
+
+    /** Whether {@code HEAD} has any file in the user's folder, which it lacks if that is new or ignored. */
+    public boolean hasCommittedFiles() throws LaunchException, InterruptedException {
+        ExternalTool.Result files = usersGit.run("ls-tree", "--name-only", "HEAD");
+        return files.exitCode() == 0 && !files.text().isBlank();
     }
 
     /** The messages of the commits that {@code HEAD} has and the base lacks, by abbreviated hash, the newest first. */

@@ -53,7 +53,7 @@ public record ReportedTest(String module, String className, String name) {
     }
 
     /** Its name for reports, which is unique in the project. */
-    String label() {
+    public String label() {
         return (module.isEmpty() ? "" : module + ", ") + className + (name.isEmpty() ? "" : "." + name);
     }
 }

@@ -29,10 +29,11 @@ import java.util.stream.Stream;
  * regression. So are the tests that the build has retried, and those whose counts were lost.
  *
  * @param classCache the folder of instrumented classes
- * @param changedFiles as in {@link SuiteAgent}
+ * @param changedFiles lists the names of the files that the change has edited
  */
 public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Path changedFiles) {
 
+    /** @param counts the folders that have counts files, by module */
     private record Run(TestOutcomes outcomes, Map<String, Path> counts) {
         static final Run NONE = new Run(new TestOutcomes(Set.of(), Set.of(), Set.of(), Map.of()), Map.of());
     }
@@ -66,8 +67,10 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
                 .filter(test -> plain.timedOut().stream().noneMatch(test::isInClassOf))
                 .toList();
         Run second = again("repeating tests of", first, due, agent(/* longTimeouts= */ true, !retried.isEmpty()));
-        List<ReportedTest> recounted =
-                due.stream().filter(second.outcomes()::passes).toList();
+        List<ReportedTest> recounted = due.stream()
+                .filter(test ->
+                        second.outcomes().passes(test) && second.counts().containsKey(test.module()))
+                .toList();
         addSecondRun(suites, troubles, first, second, recounted);
         if (suites.isEmpty() && !troubles.isEmpty()) {
             String module = troubles.keySet().iterator().next();
@@ -123,9 +126,7 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
             List<ReportedTest> own = recounted.stream()
                     .filter(test -> test.module().equals(name))
                     .toList();
-            if (own.isEmpty()
-                    || !first.counts().containsKey(name)
-                    || !second.counts().containsKey(name)) {
+            if (own.isEmpty() || !first.counts().containsKey(name)) {
                 continue;
             }
             try {
@@ -187,7 +188,11 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
     }
 
     private Optional<SuiteAgent> agent(boolean longTimeouts, boolean skipsFailures) throws LaunchException {
-        return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, changedFiles, longTimeouts, skipsFailures));
+        List<String> options = List.of(
+                "methods=" + changedFiles,
+                "timeouts=" + (longTimeouts ? "long" : "usual"),
+                "failures=" + (skipsFailures ? "skip" : "count"));
+        return Optional.of(new SuiteAgent(AgentJar.loadable(), classCache, options));
     }
 
     private Run again(String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
@@ -199,7 +204,7 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
                 first.folders(tests.stream().map(ReportedTest::module).toList());
         BuildResult result =
                 checkout.run(step, commit, TestSelection.ordinary(modules, ReportedTest.classesOf(tests), agent));
-        return new Run(TestOutcomes.of(result), result.counts());
+        return new Run(TestOutcomes.of(result), result.writtenCounts());
     }
 
     /** A module whose test JVM broke down runs again without the agent, to see whose fault that is. */

@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param counts a total over the messages of the steady cost
  * @param mostlyAt where most of the cost arises, if this line only makes other lines run
  * @param callers the methods on the line's costliest call path, outermost first; empty unless two call trees were compared
- * @param callees the methods that follow it on that path
+ * @param callees the methods that follow it on that path; for an expensive line, the library's method that most of its
+ *     cost is in
  */
 public record LineCost(
         String className,
@@ -60,7 +61,8 @@ public record LineCost(
         return new LineCost(className, method, file, line, otherDescription, otherCounts, otherLine, callers, callees);
     }
 
-    LineCost onPath(List<String> above, List<String> below) {
+    /** This line with a call path. */
+    public LineCost onPath(List<String> above, List<String> below) {
         return new LineCost(className, method, file, line, description, counts, mostlyAt, List.copyOf(above), below);
     }
 }

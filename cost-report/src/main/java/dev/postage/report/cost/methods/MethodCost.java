@@ -33,18 +33,22 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
 
     /** Converts what the agent recorded for a method, or for one call in it. */
     public static MethodCost of(InclusiveCost raw) {
-        SortedMap<String, Long> extra = new TreeMap<>(raw.events());
-        extra.put(ENTRIES, raw.entries());
-        Counts counts = new Counts(raw.instructions(), raw.blocks(), 0, extra);
+        Counts counts = countsOf(raw);
         return SourceSite.in(raw.method().descriptor())
                 .map(site -> new MethodCost(Counts.ZERO, Map.of(site, counts)))
                 .orElseGet(() -> new MethodCost(counts, Map.of()));
     }
 
+    /** The numbers of such a record. */
+    public static Counts countsOf(InclusiveCost raw) {
+        SortedMap<String, Long> extra = new TreeMap<>(raw.events());
+        extra.put(ENTRIES, raw.entries());
+        return new Counts(raw.instructions(), raw.blocks(), 0, extra);
+    }
+
     /**
      * The numbers that verdicts rest on: its {@link #ENTRIES}, the standard metrics and the {@link #OPERATIONS}. The
-     * bytes are an
-     * estimate, which takes each object to be as small as possible and adds the arrays.
+     * bytes are an estimate, which takes each object to be as small as possible and adds the arrays.
      */
     public Counts basis() {
         long bytes = SMALLEST_OBJECT_BYTES * total.blocks() + total.extra(InclusiveCost.ARRAY_BYTES);

@@ -45,13 +45,18 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                 .toList();
     }
 
-    /** Only totals are known below a call, and whether it compiled a pattern. */
+    /** Only totals are known below a call, whether it compiled a pattern, and perhaps what that took. */
     private OwnCall call(SourceSite site) {
         Counts counts = cost.sites().get(site);
         MethodKey key = method.change().key();
-        OwnCall.Frame whole =
-                new OwnCall.Frame(counts.extra(InclusiveCost.PATTERNS) > 0 ? PATTERN : key, 1, counts, counts);
-        return new OwnCall(Optional.empty(), 0, key, site, counts.extra(MethodCost.ENTRIES), counts, List.of(whole));
+        long compiling = counts.extra(InclusiveCost.COMPILING);
+        Counts part = compiling > 0 ? new Counts(compiling, 0, 0) : counts;
+        List<OwnCall.Frame> frames = counts.extra(InclusiveCost.PATTERNS) > 0
+                ? List.of(
+                        new OwnCall.Frame(key, 1, counts.minus(part), counts),
+                        new OwnCall.Frame(PATTERN, 2, part, part))
+                : List.of(new OwnCall.Frame(key, 1, counts, counts));
+        return new OwnCall(Optional.empty(), 0, key, site, counts.extra(MethodCost.ENTRIES), counts, frames);
     }
 
     /** Tests provoke errors on purpose, so only an exception that the method swallows in nearly every call counts. */

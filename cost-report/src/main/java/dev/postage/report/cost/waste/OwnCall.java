@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A call in the program's own code, on one call path. Counts are totals of all messages.
@@ -97,6 +99,40 @@ record OwnCall(
             }
         }
         return found;
+    }
+
+    /** The same call with only one of its frames, and those below that. */
+    OwnCall below(Frame top) {
+        Stream<Frame> callees = frames.stream().skip(indexOf(top) + 1L).takeWhile(frame -> frame.depth > top.depth);
+        return new OwnCall(
+                caller,
+                parent,
+                method,
+                site,
+                runs,
+                top.inclusive,
+                Stream.concat(Stream.of(top), callees).toList());
+    }
+
+    /** The frames that lead to one of its frames, the nearest first. */
+    List<Frame> callersOf(Frame callee) {
+        List<Frame> callers = new ArrayList<>();
+        for (int i = indexOf(callee), depth = callee.depth; i >= 0 && depth > 1; i--) {
+            if (frames.get(i).depth < depth) {
+                callers.add(frames.get(i));
+                depth--;
+            }
+        }
+        return callers;
+    }
+
+    /** Two paths may have equal frames. */
+    @SuppressWarnings("ReferenceEquality")
+    private int indexOf(Frame frame) {
+        return IntStream.range(0, frames.size())
+                .filter(i -> frames.get(i) == frame)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** For {@code super(...)} and {@code this(...)}, the call that creates the object; otherwise this call. */

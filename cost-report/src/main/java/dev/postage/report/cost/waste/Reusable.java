@@ -1,15 +1,14 @@
 package dev.postage.report.cost.waste;
 
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.SourceNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A kind of object that is expensive to build and meant to be kept. Methods are patterns for {@code Class#method},
- * without packages, so that they also match relocated and renamed libraries.
+ * A kind of object that is expensive to build and meant to be kept. Methods are patterns for
+ * {@code package.Class#method}. A library's package may start with anything, so that relocated copies match too.
  *
  * @param callee the methods that build it
  * @param problem what such a call does
@@ -17,99 +16,190 @@ import java.util.stream.Stream;
  * @param firstUse the methods that finish building it when it is first used, often in another line
  */
 record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern> part, Optional<Pattern> firstUse) {
+
     private static final String SHARE = "Keep one in a field, and share it.";
+    private static final String CONFIGURE = "Configure one at startup, and share it.";
     private static final String PER_THREAD = "Keep one for each thread; it is not thread-safe.";
+
+    /** The calls that set up an object which has just been built. */
+    private static final Pattern SETTING = Pattern.compile(
+            "(set|enable|disable|configure|register|findAndRegister|add|with|activate|allow|alias)\\w*");
 
     static final List<Reusable> ALL = List.of(
             of(
-                            "String#(matches|replaceAll|replaceFirst|split)|Pattern#(compile|matches)|Regex#<init>",
                             "compiles a regular expression",
-                            "If the expression is always the same, keep a Pattern.")
-                    .onlyIn("Pattern#<init>"),
+                            "If the expression is always the same, keep a Pattern.",
+                            "java.lang.String#(matches|replaceAll|replaceFirst|split)",
+                            "java.util.regex.Pattern#(compile|matches)",
+                            "*kotlin.text.Regex#<init>")
+                    .onlyIn("java.util.regex.Pattern#<init>"),
             of(
-                            "(Object|Json|Xml|YAML|Csv|CBOR)Mapper(#<init>|#copy|\\$Builder#build)"
-                                    + "|MapperBuilder#build|ExtensionsKt#jacksonObjectMapper|Jackson2ObjectMapperBuilder#build",
                             "builds an ObjectMapper",
-                            SHARE)
-                    .finishedIn("DeserializerCache#_createAndCacheValueDeserializer"
-                            + "|Serializ\\w+#_createAndCacheUntypedSerializer"),
-            of("Gson#<init>|GsonBuilder#create", "builds a Gson", SHARE)
-                    .finishedIn("ReflectiveTypeAdapterFactory#create"),
-            of("(ModelMapper|XStream)#<init>|Moshi\\$Builder#build|JsonbBuilder#create", "builds a mapper", SHARE),
-            of("JAXBContext#newInstance", "builds a JAXBContext", SHARE),
+                            CONFIGURE,
+                            "*.jackson.data(bind|format).*Mapper(#<init>|#copy|\\$?Builder#build)",
+                            "*.jackson.module.kotlin.ExtensionsKt#jacksonObjectMapper",
+                            "*.converter.json.Jackson2ObjectMapperBuilder#build")
+                    .finishedIn(
+                            "*.jackson.*.DeserializerCache#_createAndCacheValueDeserializer",
+                            "*.jackson.*.Serializ\\w+#_createAndCacheUntypedSerializer"),
+            of("builds a Gson", SHARE, "*.gson.(Gson#<init>|GsonBuilder#create)")
+                    .finishedIn("*.gson.*.ReflectiveTypeAdapterFactory#create"),
             of(
-                    "DateTimeFormatter#ofPattern|DateTimeFormatterBuilder#toFormatter",
+                    "builds a mapper",
+                    CONFIGURE,
+                    "*.(modelmapper.ModelMapper|xstream.XStream)#<init>",
+                    "*.moshi.Moshi\\$Builder#build",
+                    "(javax|jakarta).json.bind.JsonbBuilder#create"),
+            of("builds a JAXBContext", SHARE, "(javax|jakarta).xml.bind.JAXBContext#newInstance"),
+            of(
                     "builds a DateTimeFormatter",
-                    "If its pattern is always the same, keep it in a constant."),
+                    "If its pattern is always the same, keep it in a constant.",
+                    "java.time.format.DateTimeFormatter(#ofPattern|Builder#toFormatter)"),
+            // not a DateTimeFormatter, to which letters such as u and S mean something else
+            of("builds a DateFormat", PER_THREAD, "java.text.(SimpleDateFormat#<init>|DateFormat#get\\w*Instance)"),
             of(
-                    "SimpleDateFormat#<init>|DateFormat#get\\w*Instance",
-                    "builds a DateFormat",
-                    "Keep a DateTimeFormatter in a constant instead."),
-            of("DecimalFormat#<init>|(Number|Decimal)Format#get\\w*Instance", "builds a NumberFormat", PER_THREAD),
-            of("MessageFormat#<init>", "builds a MessageFormat", PER_THREAD),
+                    "builds a NumberFormat",
+                    PER_THREAD,
+                    "java.text.(DecimalFormat#<init>|(Number|Decimal)Format#get\\w*Instance)"),
+            of("builds a MessageFormat", PER_THREAD, "java.text.MessageFormat#<init>"),
             of(
-                    "(DocumentBuilder|SAXParser|Transformer|XPath|Schema|Datatype|XMLInput"
-                            + "|XMLOutput)Factory#new\\w*(Instance|Factory)",
                     "builds an XML factory",
-                    "Keep one, at least for each thread."),
-            of("\\w+Factory#new(DocumentBuilder|SAXParser)|Yaml#<init>", "builds a parser", PER_THREAD),
-            of("Kryo#<init>", "builds a Kryo", PER_THREAD),
-            of("SchemaFactory#newSchema", "compiles a schema", "If it is always the same, keep the Schema."),
+                    PER_THREAD,
+                    "javax.xml.\\w+.(DocumentBuilder|SAXParser|Transformer|XPath|Schema|Datatype|XMLInput|XMLOutput)"
+                            + "Factory#new\\w*(Instance|Factory)"),
             of(
-                    "JsonFactory#<init>|Validation#buildDefaultValidatorFactory|Persistence#createEntityManagerFactory",
+                    "builds a parser",
+                    PER_THREAD,
+                    "javax.xml.parsers.\\w+Factory#new(DocumentBuilder|SAXParser)",
+                    "*.snakeyaml.Yaml#<init>"),
+            of("builds a Kryo", PER_THREAD, "*.kryo5?.Kryo#<init>"),
+            of(
+                    "compiles a schema",
+                    "If it is always the same, keep the Schema.",
+                    "javax.xml.validation.SchemaFactory#newSchema"),
+            of(
                     "builds a factory",
-                    SHARE),
+                    SHARE,
+                    "*.jackson.core.(json.)?JsonFactory#<init>",
+                    "(javax|jakarta).validation.Validation#buildDefaultValidatorFactory",
+                    "(javax|jakarta).persistence.Persistence#createEntityManagerFactory"),
             of(
-                    "HttpClient#newHttpClient|(OkHttp|Http|Web|Rest)Client\\$?Builder#build|(Web"
-                            + "|Rest)Client#create|HttpClients#create\\w+|ClientBuilder#newClient"
-                            + "|(OkHttpClient|RestTemplate)#<init>",
                     "builds an HTTP client",
-                    SHARE),
+                    SHARE,
+                    "java.net.http.HttpClient(#newHttpClient|\\$Builder#build)",
+                    "*okhttp3.OkHttpClient(#<init>|\\$Builder#build)",
+                    "org.springframework.web.*.((Web|Rest)Client(#create|\\$Builder#build)|RestTemplate#<init>)",
+                    "*.apache.h(ttp|c).*.HttpClient(s#create\\w+|Builder#build)"),
             of(
-                    "(KafkaProducer|JedisPool|HikariDataSource)#<init>|(MongoClients|RedisClient)#create",
+                    "builds an HTTP client",
+                    "Keep one. Share it only if your implementation says that it is thread-safe.",
+                    "(javax|jakarta).ws.rs.client.ClientBuilder#newClient"),
+            of(
                     "builds a client with its own connections",
-                    SHARE),
-            of("DriverManager#getConnection", "opens a database connection", "Take it from a connection pool."),
+                    SHARE,
+                    "*.(kafka.clients.producer.KafkaProducer|jedis.JedisPool|hikari.HikariDataSource)#<init>",
+                    "*.(mongodb.*.MongoClients|lettuce.core.RedisClient)#create"),
             of(
-                            "Executors#new(\\w+Pool|SingleThread\\w+)|(\\w*ThreadPoolExecutor|ForkJoinPool)#<init>",
+                    "opens a database connection",
+                    "Take it from a connection pool.",
+                    "java.sql.DriverManager#getConnection"),
+            of(
                             "builds a thread pool",
-                            SHARE)
-                    .finishedIn("ThreadPoolExecutor#addWorker|ForkJoinPool#createWorker"));
+                            SHARE,
+                            "java.util.concurrent.Executors#new(\\w+Pool|SingleThread\\w+)",
+                            "java.util.concurrent.(\\w*ThreadPoolExecutor|ForkJoinPool)#<init>")
+                    .finishedIn("java.util.concurrent.(ThreadPoolExecutor#addWorker|ForkJoinPool#createWorker)"),
+            of(
+                    "looks up the JSON provider",
+                    "Keep a JsonProvider or a JsonBuilderFactory, and share it.",
+                    "(javax|jakarta).json.(Json#create\\w+|spi.JsonProvider#provider)"),
+            of(
+                            "looks up a provider with a ServiceLoader",
+                            "Look it up once, and keep it if it is thread-safe.",
+                            "java.util.ServiceLoader#load")
+                    .finishedIn("java.util.ServiceLoader\\$\\w+#(hasNext|next|tryAdvance)"));
 
-    private static Reusable of(String callee, String problem, String remedy) {
-        return new Reusable(Pattern.compile(callee), problem, remedy, Optional.empty(), Optional.empty());
+    private static Reusable of(String problem, String remedy, String... callees) {
+        return new Reusable(pattern(callees), problem, remedy, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Regular expressions, except that a dot is literal, and a star that follows no class of characters matches any
+     * text.
+     */
+    private static Pattern pattern(String... methods) {
+        return Pattern.compile(String.join("|", methods).replace(".", "\\.").replaceAll("(?<!\\\\w)\\*", ".*"));
     }
 
     private Reusable onlyIn(String method) {
-        return new Reusable(callee, problem, remedy, Optional.of(Pattern.compile(method)), firstUse);
+        return new Reusable(callee, problem, remedy, Optional.of(pattern(method)), firstUse);
     }
 
-    private Reusable finishedIn(String methods) {
-        return new Reusable(callee, problem, remedy, part, Optional.of(Pattern.compile(methods)));
+    private Reusable finishedIn(String... methods) {
+        return new Reusable(callee, problem, remedy, part, Optional.of(pattern(methods)));
     }
 
-    /** The calls that build one. They share the cost of the first uses in proportion to how often they run. */
+    /** The kind that a method builds, given as {@code package.Class#method}. */
+    static Optional<Reusable> builtIn(String method) {
+        return ALL.stream()
+                .filter(kind -> kind.callee.matcher(method).matches())
+                .findFirst();
+    }
+
+    /**
+     * The calls that build one. They share the cost of configuring such objects and of their first uses, in proportion
+     * to how often they run.
+     */
     Stream<Occurrence> builtBy(List<OwnCall> all) {
-        List<OwnCall> builders = all.stream().filter(call -> call.calls(callee)).toList();
+        List<OwnCall> builders = all.stream()
+                .filter(call -> callee.matcher(call.site().callee()).matches())
+                .toList();
+        if (builders.isEmpty()) {
+            return Stream.empty();
+        }
         long built = builders.stream().mapToLong(OwnCall::runs).sum();
-        Counts later = firstUse.filter(any -> built > 0)
-                .map(methods -> costIn(methods, all))
-                .orElse(Counts.ZERO);
+        Counts later = Stream.concat(
+                        // another kind may use the same methods, as an XML factory uses a ServiceLoader
+                        all.stream()
+                                .filter(call -> builtIn(call.site().callee()).isEmpty())
+                                .map(this::firstUsesIn),
+                        all.stream()
+                                .filter(call -> configuresOneOf(builders, call))
+                                .map(OwnCall::cost))
+                .reduce(Counts.ZERO, Counts::plus);
         return builders.stream().map(call -> {
-            Counts cost = part.map(method -> costIn(method, List.of(call))).orElseGet(call::cost);
+            Counts cost = costOf(call);
             Counts share = later.map(value -> Math.round((double) value * call.runs() / built));
             return new Occurrence(
                     call.place(), problem, remedy, cost.equals(Counts.ZERO) ? 0 : call.runs(), cost.plus(share));
         });
     }
 
-    private static Counts costIn(Pattern methods, List<OwnCall> calls) {
-        return calls.stream()
-                .flatMap(call -> call
-                        .outermost(frame -> methods.matcher(SourceNames.withoutPackage(
-                                        frame.method().qualifiedName()))
-                                .matches())
-                        .stream())
+    private boolean configuresOneOf(List<OwnCall> builders, OwnCall call) {
+        String[] called = call.site().callee().split("#", 2);
+        return part.isEmpty()
+                && called.length == 2
+                && SETTING.matcher(called[1]).matches()
+                && builders.stream()
+                        .anyMatch(builder -> builder.method().equals(call.method())
+                                && builder.site().callee().startsWith(called[0] + "#"));
+    }
+
+    /** The part of a call that goes into building. */
+    Counts costOf(OwnCall call) {
+        return part.map(method -> costIn(method, call)).orElseGet(call::cost);
+    }
+
+    /** What it costs to finish building such objects below a call. */
+    Counts firstUsesIn(OwnCall call) {
+        return firstUse.map(methods -> costIn(methods, call)).orElse(Counts.ZERO);
+    }
+
+    private static Counts costIn(Pattern methods, OwnCall call) {
+        return call
+                .outermost(
+                        frame -> methods.matcher(frame.method().qualifiedName()).matches())
+                .stream()
                 .map(OwnCall.Frame::inclusive)
                 .reduce(Counts.ZERO, Counts::plus);
     }

@@ -1,6 +1,7 @@
 package dev.postage.report.cost.waste;
 
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Glob;
 import java.util.stream.Stream;
 
@@ -17,6 +18,23 @@ public record Waste(String rule, LineCost line, String remedy) {
     /** The line that pays for the work. */
     public LineCost payer() {
         return line.mostlyAt().orElse(line);
+    }
+
+    /** The same finding with another cost. */
+    public Waste with(Counts cost) {
+        return new Waste(rule, line.with(line.description(), cost, line.mostlyAt()), remedy);
+    }
+
+    /** Whether its counts are what the remedy saves. Batching saves round trips, but not the work for each item. */
+    public boolean hasKnownSaving() {
+        return !rule.equals(WasteRule.CALL_IN_LOOP.id());
+    }
+
+    /**
+     * Whether the remedy may save more, because a new object may also have to fill caches that Postage does not know.
+     */
+    public boolean savesAtLeast() {
+        return rule.equals(WasteRule.REBUILT_OBJECT.id());
     }
 
     /** What is wasteful, as a sentence without its full stop. */

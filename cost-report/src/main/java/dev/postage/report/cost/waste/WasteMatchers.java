@@ -22,7 +22,7 @@ record WasteMatchers(
     static final int TINY_BYTES = 128;
 
     /** An exception further down is the library's own business, which the caller can rarely avoid. */
-    private static final int MAX_THROW_DEPTH = 8;
+    static final int MAX_THROW_DEPTH = 8;
 
     /** Dropping a {@code throw} changes a contract, which is only worth one part in this many of the time. */
     private static final int MIN_OWN_EXCEPTION_SHARE = 20;
@@ -49,12 +49,12 @@ record WasteMatchers(
         return calls.stream()
                 .filter(call -> call.inclusive().extra("exceptions.frames") > 0)
                 .flatMap(call -> call.outermost(WasteMatchers::createsException).stream()
+                        .filter(frame -> frame.depth() <= MAX_THROW_DEPTH)
                         .flatMap(frame -> exception(call.outsideConstructors(), frame).stream()));
     }
 
-    private static boolean createsException(OwnCall.Frame frame) {
-        return frame.depth() <= MAX_THROW_DEPTH
-                && frame.method().name().equals("<init>")
+    static boolean createsException(OwnCall.Frame frame) {
+        return frame.method().name().equals("<init>")
                 && frame.inclusive().extra("exceptions.frames") > 0
                 && THROWABLE.matcher(frame.method().className()).matches();
     }
@@ -80,7 +80,7 @@ record WasteMatchers(
     /** A factory offers no test for a setting other than trying it. */
     static String howToAvoid(OwnCall call) {
         return call.calls(FACTORY_SETTING)
-                ? "Configure the factory once, and keep it."
+                ? "Configure the factory once for each thread, and keep it."
                 : "Test for this case before the call.";
     }
 

@@ -4,7 +4,6 @@ import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.TimeEstimate;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ public enum WasteRule {
     REBUILT_OBJECT(
             "rebuilt-object",
             "Your code builds something reusable for each message: a pattern, mapper, format, parser,"
-                    + " factory, client, connection or thread pool.",
+                    + " factory, client, connection or thread pool. Or it looks up a provider.",
             WasteMatchers::rebuiltObjects),
     ROUTINE_EXCEPTION(
             "routine-exception",
@@ -60,7 +59,7 @@ public enum WasteRule {
     }
 
     /**
-     * Applies all rules, and returns the most expensive waste first.
+     * Applies all rules to the program's own calls.
      *
      * @param tree the steady cost, counted with the agent's option {@code lines}
      * @param messages how many the tree covers; at least 1
@@ -69,10 +68,7 @@ public enum WasteRule {
     public static List<Waste> findIn(
             CallTree tree, long messages, BiFunction<MethodKey, Integer, Set<Integer>> argumentLines) {
         WasteMatchers matchers = new WasteMatchers(OwnCall.in(tree), tree.total(), messages, argumentLines);
-        return Stream.of(values())
-                .flatMap(rule -> rule.find(matchers))
-                .sorted(Comparator.comparingLong(waste -> -waste.line().counts().instructions()))
-                .toList();
+        return Stream.of(values()).flatMap(rule -> rule.find(matchers)).toList();
     }
 
     Stream<Occurrence> occurrences(WasteMatchers tree) {

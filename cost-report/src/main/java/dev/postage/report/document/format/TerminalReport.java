@@ -12,6 +12,7 @@ import dev.postage.report.document.section.comparison.HistorySection;
 import dev.postage.report.document.section.comparison.RenewalSection;
 import dev.postage.report.document.section.scenario.CostSection;
 import dev.postage.report.document.section.scenario.ExpensiveLines;
+import dev.postage.report.document.section.scenario.OtherMetrics;
 import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.verdict.BaselineUpdate;
 import java.util.ArrayList;
@@ -69,6 +70,17 @@ public final class TerminalReport {
                         && render(report, coloured).startsWith(table)
                 ? table
                 : "";
+    }
+
+    /** The statements that are likely to be N+1 queries, after a blank line; empty if there are none. */
+    public static String repeatedStatements(ReportDocument report, boolean coloured) {
+        Content statements = OtherMetrics.repeatedStatements(report, false);
+        return statements.isEmpty()
+                ? ""
+                : "\n"
+                        + new TerminalWriter(coloured, Screen.LARGEST)
+                                .write(statements)
+                                .text();
     }
 
     /** The report with as much detail as asked for. */

@@ -25,6 +25,7 @@ import dev.postage.report.document.section.scenario.OtherMetrics;
 import dev.postage.report.document.section.scenario.OwnerSection;
 import dev.postage.report.document.section.scenario.ReferenceSections;
 import dev.postage.report.document.section.scenario.SelfCheckSections;
+import dev.postage.report.document.section.scenario.TestedLineSections;
 import dev.postage.report.document.section.scenario.TimingSection;
 import dev.postage.report.document.section.size.SizeSections;
 import dev.postage.report.document.section.suite.ModuleTable;
@@ -74,6 +75,9 @@ public final class ReportSections {
         sections.addAll(new ChangedMethodSections(report).sections(withRest));
         sections.addAll(notices(report, verbosity));
         sections.addAll(lines);
+        List<TestedLineSections> tested = TestedLineSections.of(report);
+        boolean all = withRest || verbosity.verbose();
+        tested.forEach(suite -> sections.addAll(List.of(suite.lines(all), suite.repeatedStatements(all))));
         sections.add(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING));
         if (!report.hasOnlySuites()) {
             sections.addAll(scenarios(report, flameLinks, verbosity));
@@ -88,6 +92,7 @@ public final class ReportSections {
         Prominence costs = leadIf(verbosity.allTests()
                 || (passed
                         && !hasNotices(report)
+                        && tested.isEmpty()
                         && !comparesCommits(report)
                         && report.suites().size() == 1));
         report.suites()
@@ -98,6 +103,9 @@ public final class ReportSections {
         sections.addAll(StatementChanges.sections(report));
         sections.add(UpgradeSections.jars(report));
         sections.addAll(AcceptSections.of(report));
+        if (passed && !tested.isEmpty()) {
+            sections.add(TestedLineSections.nextStep());
+        }
         return new Page(
                 ReportSummary.headline(report),
                 ReportSummary.verdictCounts(report),

@@ -59,6 +59,19 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
         return found;
     }
 
+    /** The file name of the jar that has a class; empty if a folder has it, or nothing. */
+    public Optional<String> jarOf(String className) {
+        String topLevel = className.split("\\$", 2)[0];
+        return sources().stream()
+                .filter(source -> source.classes().contains(topLevel))
+                .findFirst()
+                .map(CodeSource::container)
+                .flatMap(container -> container instanceof ClassContainer.Archive jar
+                        ? Optional.of(
+                                jar.nested().orElse(Folders.name(jar.file())).replaceFirst(".*/", ""))
+                        : Optional.empty());
+    }
+
     /** The latest time at which a class can have been compiled; {@link Instant#MIN} if it is not found. */
     Instant written(String className) throws IOException {
         String file = className.replace('.', '/') + ClassContainer.SUFFIX;

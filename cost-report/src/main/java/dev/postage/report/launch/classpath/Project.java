@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The classes that the modules of a Maven or Gradle build have compiled. They identify a module's code wherever it ends up: in a
  * local repository, a folder of copied jars, or a fat jar. Not thread-safe.
  */
-final class Project {
+public final class Project {
     private static final String POM = "pom.xml";
     private static final List<String> GRADLE_SETTINGS = List.of("settings.gradle", "settings.gradle.kts");
     private static final List<String> BUILD_FILES = List.of(POM, "build.gradle", "build.gradle.kts");
@@ -83,7 +83,7 @@ final class Project {
     }
 
     /** The top folder of the build that a path is in. */
-    static Optional<Path> root(Path place) {
+    public static Optional<Path> root(Path place) {
         return ancestors(place)
                 .filter(folder -> hasAny(folder, BUILD_FILES) || hasAny(folder, GRADLE_SETTINGS))
                 .findFirst()
@@ -119,7 +119,7 @@ final class Project {
     }
 
     /** Whether a folder has the name of one that build tools fill. */
-    static boolean isGenerated(Path folder) {
+    public static boolean isGenerated(Path folder) {
         return GENERATED.contains(Folders.name(folder));
     }
 

@@ -231,7 +231,7 @@ final class WorkingCopyTest {
     void buildsWithTheProjectsWrapperEvenIfItIsNotExecutable() throws Exception {
         for (List<String> files : List.of(List.of("build.gradle.kts", "gradlew"), List.of("pom.xml", "mvnw"))) {
             sh("app", "mkdir -p sub; touch sub/" + files.get(0) + "; echo 'echo $0; exit 7' > " + files.get(1));
-            Build build = new Build(copy("app/sub"), folder.resolve("app"), List.of(), false, cleanup);
+            Build build = new Build(folder.resolve("app"), copy("app/sub").prefix(), List.of(), false, cleanup);
             assertThat(build.run(TestSelection.NONE, /* fresh= */ true, done -> {})
                             .breakdown())
                     .contains("exit code 7: " + files.get(1));

@@ -17,10 +17,13 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.diagnosis.LineSections;
 import dev.postage.report.document.section.table.ServiceRows;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.Savings;
+import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,18 +31,21 @@ import java.util.stream.Stream;
 
 /** Answers "where does it go?" with the user's most expensive lines, and says which of them are waste. */
 public final class ExpensiveLines {
-    private static final String TITLE = "Your most expensive lines";
+    static final String TITLE = "Your most expensive lines";
     private static final int MAX_PER_SCENARIO = 6;
     private static final long MIN_PERCENT = 2;
     private static final long NOTABLE_PERCENT = 10;
 
     /** What is left of 120 columns after the indent and the widest share. */
-    private static final int ADVICE_WIDTH = 111;
+    static final int ADVICE_WIDTH = 111;
 
     private final ReportDocument report;
     private final List<Measured> scenarios;
 
-    /** All lines worth showing: first those with advice, then the top line of each scenario, and so on. */
+    /**
+     * All lines worth showing: first those with advice, by what it saves, then the top line of each scenario, and so
+     * on.
+     */
     private final List<Entry> entries = new ArrayList<>();
 
     /** @param rank the position among the lines of its scenario, from 0 */
@@ -47,6 +53,20 @@ public final class ExpensiveLines {
         String share() {
             long percent = percent(scenario, line, Metric.INSTRUCTIONS);
             return (percent == 0 ? "<1" : Long.toString(percent)) + " %";
+        }
+
+        long saving() {
+            return advice.stream()
+                    .mapToLong(waste -> Savings.share(waste, total(scenario)))
+                    .sum();
+        }
+
+        /** Where its cost goes in a library, unless the advice says that, and then the advice. */
+        Stream<List<String>> remarks() {
+            Stream<List<String>> library = advice.isEmpty()
+                    ? line.callees().stream().map(method -> List.of("Most of that is in " + method + "."))
+                    : Stream.empty();
+            return Stream.concat(library, advice.stream().map(waste -> Savings.sentences(waste, total(scenario))));
         }
 
         /** I/O and native code take time with few instructions. */
@@ -85,8 +105,9 @@ public final class ExpensiveLines {
         entries.removeIf(entry -> entry.advice.isEmpty()
                 && entry.rank > 0
                 && (entry.rank >= MAX_PER_SCENARIO || weight(entry.scenario, entry.line) < MIN_PERCENT));
-        entries.sort(
-                Comparator.comparing((Entry entry) -> entry.advice.isEmpty()).thenComparingInt(Entry::rank));
+        entries.sort(Comparator.comparing((Entry entry) -> entry.advice.isEmpty())
+                .thenComparingLong(entry -> -entry.saving())
+                .thenComparingInt(Entry::rank));
     }
 
     private static Stream<Entry> entries(Measured scenario) {
@@ -104,6 +125,14 @@ public final class ExpensiveLines {
                                         .position()
                                         .equals(lines.get(rank).position()))
                                 .toList()));
+    }
+
+    /** The totals that the counts of lines are a part of. */
+    static Counts total(Measured scenario) {
+        return Stream.of(Metric.INSTRUCTIONS, Metric.BYTES, MetricId.time())
+                .filter(scenario.steady()::has)
+                .map(metric -> metric.counts(scenario.steady().of(metric).difference()))
+                .reduce(Counts.ZERO, Counts::plus);
     }
 
     private static long weight(Measured scenario, LineCost line) {
@@ -128,15 +157,18 @@ public final class ExpensiveLines {
                         .numbers(entry.share())
                         .add(Cell.code(entry.line.position()))
                         .text(entry.mainCost());
-                entry.advice.stream()
-                        .flatMap(ExpensiveLines::rows)
+                entry.remarks()
+                        .flatMap(sentences -> Savings.inLines(sentences, ADVICE_WIDTH).stream())
                         .forEach(advice -> table.row()
                                 .add(Cell.EMPTY)
-                                .add(Cell.text(Text.of(advice).in(Tone.WARNING)).spanning(2)));
+                                .add(Cell.text(Text.of(advice).in(entry.advice.isEmpty() ? Tone.PLAIN : Tone.WARNING))
+                                        .spanning(2)));
             }
             String name = report.scenarios().size() == 1 ? "" : " in " + scenario.name();
             content.labelled(
-                    content.isEmpty() ? TITLE + name + ", by share of instructions:" : "In " + scenario.name() + ":",
+                    content.isEmpty()
+                            ? TITLE + name + order(shown.stream().anyMatch(entry -> !entry.advice.isEmpty()))
+                            : "In " + scenario.name() + ":",
                     table);
         }
         long advice = entries.stream()
@@ -162,9 +194,7 @@ public final class ExpensiveLines {
                         .numbers(entry.share())
                         .text(
                                 entry.mainCost(),
-                                entry.advice.stream()
-                                        .map(ExpensiveLines::sentences)
-                                        .collect(Collectors.joining(" ")));
+                                entry.remarks().flatMap(List::stream).collect(Collectors.joining(" ")));
             }
             content.labelled(scenario.name(), table.withoutEmptyColumns());
         }
@@ -172,20 +202,21 @@ public final class ExpensiveLines {
     }
 
     private static List<Entry> of(Measured scenario, List<Entry> some) {
-        return some.stream()
+        Map<Boolean, List<Entry>> advised = some.stream()
                 .filter(entry -> entry.scenario.name().equals(scenario.name()))
-                .sorted(Comparator.comparingLong(entry -> -entry.line.counts().instructions()))
-                .toList();
+                .sorted(Comparator.comparingLong((Entry entry) -> -entry.saving())
+                        .thenComparingLong(entry -> -entry.line.counts().instructions()))
+                .collect(Collectors.partitioningBy(entry -> !entry.advice.isEmpty()));
+        return Savings.merged(
+                advised.get(true),
+                advised.get(false),
+                Comparator.comparingLong(entry -> Math.max(
+                        entry.saving(), Savings.PERCENT * percent(scenario, entry.line, Metric.INSTRUCTIONS))));
     }
 
-    private static String sentences(Waste waste) {
-        return waste.problem() + ". " + waste.remedy();
-    }
-
-    private static Stream<String> rows(Waste waste) {
-        return PlainText.width(sentences(waste)) <= ADVICE_WIDTH
-                ? Stream.of(sentences(waste))
-                : Stream.of(waste.problem() + ".", waste.remedy());
+    /** Ends the title of a list of lines. */
+    static String order(boolean advised) {
+        return advised ? ", by share of instructions and by what the advice saves:" : ", by share of instructions:";
     }
 
     private List<String> problems() {

@@ -8,6 +8,7 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.MethodLines;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SourceLines;
+import dev.postage.report.document.SuiteLineCosts;
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
@@ -20,7 +21,9 @@ import dev.postage.report.document.section.diagnosis.LineSections;
 import dev.postage.report.document.section.table.ServiceRows;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.Savings;
 import dev.postage.report.files.SourceText;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Culprits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +34,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The methods that matter, with each line's cost, growth and advice beside its source. It is for the HTML page. */
 public final class SourceSection {
@@ -41,6 +43,13 @@ public final class SourceSection {
     private final ReportDocument report;
     private final Optional<Function<String, List<SourceText>>> files;
 
+    /**
+     * What the methods of a scenario or suite have in common.
+     *
+     * @param messages what the counts are divided by
+     */
+    private record Subject(Counts total, long messages, List<Metric> metrics, List<Waste> advice, Culprits culprits) {}
+
     /** @param files looks up source files by name; empty to leave their text out */
     public SourceSection(ReportDocument report, Optional<Function<String, List<SourceText>>> files) {
         this.report = report;
@@ -49,6 +58,41 @@ public final class SourceSection {
 
     /** A result without the lines of whole methods gets a table of its most expensive ones. */
     public Section section() {
+        List<SuiteLineCosts> suites = report.suites().stream()
+                .flatMap(suite -> suite.lines().stream())
+                .toList();
+        return report.measured().isEmpty() && !suites.isEmpty() ? ofSuites(suites) : ofScenarios();
+    }
+
+    private Section ofSuites(List<SuiteLineCosts> suites) {
+        Content content = new Content();
+        for (int i = 0; i < suites.size(); i++) {
+            SuiteLineCosts lines = suites.get(i);
+            Subject subject = new Subject(
+                    new Counts(lines.instructions(), 0, 0),
+                    1,
+                    List.of(Metric.INSTRUCTIONS, Metric.BLOCKS),
+                    lines.advice(),
+                    Culprits.NONE);
+            content.add(listings("source-" + i, subject, lines.methods()));
+        }
+        return content.explanation(
+                        "A line's cost is its total in all tests, with the JDK and library code that it calls."
+                                + " A method's own instructions are shown on its first line." + omission())
+                .toSection("In the source", Tone.STRONG, Prominence.FINDING);
+    }
+
+    private String omission() {
+        return files.isEmpty() ? " The source text was left out of this page." : "";
+    }
+
+    private Listings listings(String id, Subject subject, List<MethodLines> methods) {
+        return new Listings(IntStream.range(0, methods.size())
+                .mapToObj(at -> listing(id + "-" + at, subject, methods.get(at)))
+                .toList());
+    }
+
+    private Section ofScenarios() {
         Prominence prominence = report.upgrade().isEmpty() ? Prominence.LEAD : Prominence.DETAIL;
         List<Measured> scenarios = report.measured().stream()
                 .filter(each ->
@@ -67,10 +111,13 @@ public final class SourceSection {
         for (int i = 0; i < scenarios.size(); i++) {
             Measured scenario = scenarios.get(i);
             String id = "source-" + i;
-            List<MethodLines> methods = lines(scenario).methods();
-            Listings listings = new Listings(IntStream.range(0, methods.size())
-                    .mapToObj(at -> listing(id + "-" + at, scenario, methods.get(at)))
-                    .toList());
+            Subject subject = new Subject(
+                    ExpensiveLines.total(scenario),
+                    scenario.messages(),
+                    List.of(Metric.values()),
+                    lines(scenario).advice(),
+                    scenario.culprits());
+            Listings listings = listings(id, subject, lines(scenario).methods());
             String name = scenario.name() + ": "
                     + Numbers.cost(scenario.steady().of(Metric.INSTRUCTIONS)) + " instructions per message";
             content.add(new Block.Details(id, name, i < OPEN_SCENARIOS, List.of(listings)));
@@ -78,7 +125,7 @@ public final class SourceSection {
         return content.explanation(
                         "A line's cost is per message. It includes the JDK and library code that the line calls,"
                                 + " but not your other lines."
-                                + (files.isEmpty() ? " The source text was left out of this page." : ""))
+                                + omission())
                 .toSection(TITLE, Tone.STRONG, prominence);
     }
 
@@ -99,7 +146,7 @@ public final class SourceSection {
         return scenario.sourceLines().orElseThrow();
     }
 
-    private Listings.Listing listing(String id, Measured scenario, MethodLines method) {
+    private Listings.Listing listing(String id, Subject subject, MethodLines method) {
         List<SourceText> candidates =
                 files.map(named -> named.apply(method.file())).orElse(List.of());
         Optional<SourceText> text = method.source()
@@ -122,7 +169,7 @@ public final class SourceSection {
         Map<Integer, Listings.Row> rows = new TreeMap<>();
         code.forEach((line, source) ->
                 rows.put(line, new Listings.Row(line, Optional.of(source), "", 0, List.of(), List.of())));
-        long total = scenario.steady().of(Metric.INSTRUCTIONS).difference();
+        long total = subject.total().instructions();
         for (MethodLines.Line line : method.lines()) {
             // Kotlin numbers some inlined code beyond the end of the file
             String own = text.isPresent() && !code.containsKey(line.line()) ? "inlined code" : "its own instructions";
@@ -132,7 +179,7 @@ public final class SourceSection {
                     new Listings.Row(
                             line.line(),
                             Optional.ofNullable(code.get(line.line())),
-                            loopAt(scenario, here).orElse(line.description().isEmpty() ? own : line.description()),
+                            loopAt(subject, here).orElse(line.description().isEmpty() ? own : line.description()),
                             total <= 0
                                     ? 0
                                     : Math.max(
@@ -142,23 +189,23 @@ public final class SourceSection {
                                                     Math.round(100.0
                                                             * line.counts().instructions()
                                                             / total))),
-                            Stream.of(Metric.values())
-                                    .map(metric -> cell(metric, line, scenario.messages()))
+                            subject.metrics().stream()
+                                    .map(metric -> cell(metric, line, subject.messages()))
                                     .toList(),
-                            notes(scenario, here)));
+                            notes(subject, here)));
         }
         return new Listings.Listing(
                 id,
                 method.className().replaceFirst(".*\\.", "") + "." + method.method(),
                 text.map(SourceText::path).orElse(method.file()),
                 text.isPresent() || files.isEmpty() ? "" : "The source is not shown: " + missing,
-                Stream.of(Metric.values()).map(MetricWords::scaledName).toList(),
+                subject.metrics().stream().map(MetricWords::scaledName).toList(),
                 List.copyOf(rows.values()));
     }
 
     /** A loop costs little itself, so it is described by the line that pays for it. */
-    private static Optional<String> loopAt(Measured scenario, Predicate<LineCost> here) {
-        return lines(scenario).advice().stream()
+    private static Optional<String> loopAt(Subject subject, Predicate<LineCost> here) {
+        return subject.advice().stream()
                 .map(Waste::line)
                 .filter(here)
                 .flatMap(loop -> loop.mostlyAt().stream())
@@ -180,17 +227,17 @@ public final class SourceSection {
         return Numbers.brief(Numbers.value(new Amount(total, messages)));
     }
 
-    private static List<Text> notes(Measured scenario, Predicate<LineCost> here) {
+    private static List<Text> notes(Subject subject, Predicate<LineCost> here) {
         List<Text> notes = new ArrayList<>();
-        Culprits culprits = scenario.culprits();
+        Culprits culprits = subject.culprits();
         if (culprits.compared() && !culprits.cold() && culprits.lines().stream().anyMatch(here)) {
             notes.add(
                     Text.of("This line adds to the growth that broke a limit.").in(Tone.BAD));
         }
-        lines(scenario).advice().stream()
+        subject.advice().stream()
                 .filter(waste -> here.test(waste.line()) || here.test(waste.payer()))
-                .forEach(waste -> notes.add(
-                        Text.of(waste.problem() + ". " + waste.remedy()).in(Tone.WARNING)));
+                .forEach(waste -> notes.add(Text.of(String.join(" ", Savings.sentences(waste, subject.total())))
+                        .in(Tone.WARNING)));
         return notes;
     }
 }

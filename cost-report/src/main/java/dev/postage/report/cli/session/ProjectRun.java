@@ -1,0 +1,91 @@
+package dev.postage.report.cli.session;
+
+import dev.postage.report.compare.ProjectTests;
+import dev.postage.report.compare.builds.Build;
+import dev.postage.report.config.Configuration;
+import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SuiteLineCosts;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.SourceFiles;
+import dev.postage.report.measure.WasteSearch;
+import dev.postage.report.measure.suite.SuiteLineSearch;
+import dev.postage.report.runs.Glob;
+import dev.postage.report.runs.SourceVersion;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.suite.SuiteJudge;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What {@code count}, {@code report} and {@code flame} do with the tests of a Maven or Gradle project. */
+public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArguments, List<String> included) {
+
+    /** The help for {@code --tests}. */
+    public static final String HELP = "Build the Maven or Gradle project in this folder, and count its tests."
+            + " The arguments after '--' are for the build. This is the default if there is nothing else to measure.";
+
+    /** Whether a command without a program or scenario is meant for the project in the working directory. */
+    public static boolean isDefault(Console console) {
+        if (!Build.isIn(console.directory())) {
+            return false;
+        }
+        try {
+            Configuration.find(console.directory());
+            return false;
+        } catch (ConfigurationException noScenarios) {
+            return true;
+        }
+    }
+
+    /**
+     * Lists the most expensive lines of the main code.
+     *
+     * @throws LaunchException if the project cannot be built, or its tests run none of its main code
+     * @throws IOException if a file cannot be read or written
+     */
+    public ReportDocument lines(DocumentWriter writer, List<Glob> noAdvice)
+            throws LaunchException, IOException, InterruptedException {
+        writer.requireWritable();
+        ProjectTests.Counted counted = count("methods=lines");
+        SourceFiles sources = new SourceFiles(counted.root(), Map.of());
+        SuiteLineCosts lines = new SuiteLineSearch(
+                        new WasteSearch(new ClassFiles(counted.classFolders()), sources),
+                        noAdvice,
+                        (type, file) -> sources.onlyText(type, file)
+                                .map(text -> SourceVersion.of(text.digest()))
+                                .orElse(SourceVersion.unknown(file + " is generated, or is in several modules.")))
+                .in(counted.suite())
+                .filter(found -> !found.costliest().isEmpty())
+                .orElseThrow(() -> new LaunchException("the tests ran no lines of the main code that Postage can count."
+                        + " Check that it is compiled with line numbers, and that the tests do not run with -Xint"));
+        JudgedSuite judged = new SuiteJudge(Optional.empty(), List.of()).judge(counted.suite());
+        ReportDocument report = ReportDocument.of(TestSuite.of(judged, false, Optional.of(lines)));
+        writer.print(report, false);
+        writer.writeFiles(report);
+        return report;
+    }
+
+    /**
+     * Draws the call paths of the tests.
+     *
+     * @throws LaunchException if the project cannot be built
+     * @throws IOException if a file cannot be read or written
+     */
+    public void draw(SuiteFlame graph) throws LaunchException, IOException, InterruptedException {
+        SuiteCost suite = count("tree=on").suite();
+        graph.requireData(suite);
+        graph.write(suite).ifPresent(console::note);
+    }
+
+    private ProjectTests.Counted count(String option) throws LaunchException, IOException, InterruptedException {
+        console.say("Counting the tests of this project, in a copy");
+        return new ProjectTests(console.directory(), console.environment(), cleanup, console.progress(), console::note)
+                .count(option, buildArguments, included);
+    }
+}

@@ -1,0 +1,156 @@
+package dev.postage.report.compare;
+
+import dev.postage.report.compare.builds.Build;
+import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.builds.Steps;
+import dev.postage.report.compare.builds.SuiteAgent;
+import dev.postage.report.compare.builds.TestSelection;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.suites.ReportedTest;
+import dev.postage.report.compare.suites.TestOutcomes;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.AgentJar;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.TempFolder;
+import dev.postage.report.launch.classpath.Project;
+import dev.postage.report.measure.runner.ResultCache;
+import dev.postage.report.measure.suite.BuildFolders;
+import dev.postage.report.measure.suite.BuildLayout;
+import dev.postage.report.measure.suite.SuiteReader;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Builds a private copy of the user's project, and counts its tests once. The project need not be in Git.
+ *
+ * @param directory the user's folder, in a Maven or Gradle project
+ * @param steps is told what is being built or tested
+ * @param notes receives the caveats of the result
+ */
+public record ProjectTests(
+        Path directory, Map<String, String> environment, Cleanup cleanup, Steps steps, Consumer<String> notes) {
+
+    private static final int MAX_NAMED = 3;
+
+    /**
+     * The tests of all modules, as one suite.
+     *
+     * @param root the copy, which exists until the command ends
+     * @param classFolders those of its main code
+     */
+    public record Counted(SuiteCost suite, Path root, List<Path> classFolders) {}
+
+    /**
+     * Counts the tests, including those that fail.
+     *
+     * @param option of the agent, which says what to record
+     * @param included paths or globs of ignored files that the build needs
+     * @throws LaunchException if the project cannot be built, or no test was counted
+     * @throws IOException if a file cannot be copied or read
+     */
+    public Counted count(String option, List<String> buildArguments, List<String> included)
+            throws LaunchException, IOException, InterruptedException {
+        Path top = Project.root(directory.toRealPath())
+                .orElseThrow(() -> new LaunchException(
+                        "there is no pom.xml, build.gradle or settings.gradle in this folder or above it."
+                                + " Run the command in a Maven or Gradle project"));
+        steps.step("copying the project");
+        Path folder = TempFolder.make(cleanup).toRealPath();
+        Optional<WorkingCopy> repository = repository(folder);
+        Path original = repository.map(WorkingCopy::root).orElse(top).toRealPath();
+        Path root = Files.createDirectory(folder.resolve("checkout"))
+                .resolve(Objects.toString(original.getFileName(), "project"));
+        Build build =
+                new Build(root, original.relativize(directory.toRealPath()).toString(), buildArguments, false, cleanup);
+        if (repository.isPresent()) {
+            repository.get().include(included);
+            build.hide(repository.get().included());
+            repository.get().checkOut(repository.get().snapshot(List.of(folder), notes), root);
+            repository.get().missingFiles().ifPresent(notes);
+        } else {
+            copy(original, root, folder);
+        }
+        steps.step("building the project");
+        Path classCache = new ResultCache(environment).classFolder(original).orElse(folder);
+        SuiteAgent agent = new SuiteAgent(AgentJar.loadable(), classCache, List.of(option));
+        BuildResult result = build.run(TestSelection.ordinary(List.of(), Set.of(), Optional.of(agent)), true, done -> {
+            steps.step("running the tests");
+            steps.detail(PlainText.counted(done, "test") + " done");
+        });
+        steps.step("reading the counts");
+        return read(result, root);
+    }
+
+    /** Empty unless Git knows the project. Builds often ask it for their version, so a clone suits them best. */
+    private Optional<WorkingCopy> repository(Path scratch) throws InterruptedException {
+        try {
+            WorkingCopy repository = new WorkingCopy(directory, scratch, cleanup);
+            return repository.hasCommittedFiles() ? Optional.of(repository) : Optional.empty();
+        } catch (LaunchException noRepository) {
+            return Optional.empty();
+        }
+    }
+
+    /** Leaves out what builds have written, and the temporary folder in case it is inside the project. */
+    private static void copy(Path from, Path to, Path scratch) throws IOException {
+        Files.copy(from, to, LinkOption.NOFOLLOW_LINKS);
+        if (Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) {
+            boolean module = Build.isIn(from) || Files.isDirectory(from.resolve("src"));
+            try (DirectoryStream<Path> children = Files.newDirectoryStream(from)) {
+                for (Path child : children) {
+                    boolean output = module && Project.isGenerated(child) && !Build.isIn(child);
+                    if (!output && !child.endsWith(".gradle") && !child.endsWith(".git") && !child.equals(scratch)) {
+                        copy(child, to.resolve(child.getFileName()), scratch);
+                    }
+                }
+            }
+        }
+    }
+
+    private Counted read(BuildResult result, Path root) throws LaunchException, IOException {
+        List<String> folders = result.writtenCounts().values().stream()
+                .map(Path::toString)
+                .sorted()
+                .toList();
+        if (folders.isEmpty()) {
+            throw new LaunchException(result.breakdown()
+                    .map(reason -> "the build failed: " + reason + ".\n" + result.troubleshooting())
+                    .orElse("the build ran no tests. If they need a profile, goal or task, name it:"
+                            + " postage count --tests -- verify"));
+        }
+        addNotes(result);
+        List<BuildLayout> layouts =
+                result.modules().stream().map(BuiltModule::layout).toList();
+        BuildLayout all = new BuildLayout(
+                layouts.stream().flatMap(layout -> layout.main().stream()).toList(),
+                layouts.stream().flatMap(layout -> layout.tests().stream()).toList(),
+                List.of());
+        BuildFolders build = new BuildFolders(root, result.modules().get(0).output(), all);
+        return new Counted(SuiteReader.read(root, folders, build), root, all.main());
+    }
+
+    private void addNotes(BuildResult result) {
+        result.breakdown()
+                .ifPresent(reason -> notes.accept("some modules are missing, because the build failed: " + reason + ". "
+                        + result.troubleshooting()));
+        List<String> failed = TestOutcomes.of(result).failures().keySet().stream()
+                .map(ReportedTest::label)
+                .toList();
+        if (!failed.isEmpty()) {
+            notes.accept("counted only up to a failure: " + PlainText.abridged(failed, "; ", MAX_NAMED, "test"));
+        }
+        result.adjustments().notes().forEach(notes);
+    }
+}

@@ -1,0 +1,241 @@
+package dev.postage.report.cost.suite;
+
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.code.LazyInitialisers;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.lines.Actions;
+import dev.postage.report.cost.lines.LineCollector;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Adds up what the lines of the main code cost in all rows of a suite that was counted with the agent option
+ * {@code methods=lines}. A line pays for the JDK and library code that it calls. Only calls have lines, so a method's
+ * own instructions are one entry. One-time work is left out.
+ */
+public final class TestedLines {
+
+    private final Map<MethodKey, MethodCode> main = new HashMap<>();
+    private final Set<String> mainClasses = new HashSet<>();
+    private final Map<MethodName, Entry> entries = new HashMap<>();
+    private final Map<Place, Sum> lines = new HashMap<>();
+    private final Map<MethodKey, Sum> ownInstructions = new HashMap<>();
+
+    /** @param wholeMethod whether it stands for the own instructions of a method with several lines */
+    private record Place(String className, String method, String file, int line, boolean wholeMethod) {}
+
+    /** A method or one of its calls, with the sum of what the agent recorded for it. */
+    private static final class Entry {
+        final MethodKey method;
+        final String name;
+        final Optional<SourceSite> site;
+        Sum line;
+        Counts cost = Counts.ZERO;
+
+        Entry(InclusiveCost raw) {
+            method = MethodCost.keyOf(raw);
+            name = method.qualifiedName();
+            site = SourceSite.in(raw.method().descriptor());
+        }
+    }
+
+    private static final class Sum {
+        final List<Entry> calls = new ArrayList<>();
+        Optional<MethodKey> method = Optional.empty();
+        long instructions;
+        long objects;
+        long inRow;
+        long inTopRow;
+        String topRow = "";
+    }
+
+    /**
+     * One line.
+     *
+     * @param cost in all rows, described by its most expensive call
+     * @param calls how often it made that call, without first uses, or how often its method was called; 0 if that is
+     *     unknown
+     * @param wholeMethod whether the cost is that of a method's own instructions, in all of its lines
+     * @param topRow the name of the test or endpoint in which it costs most
+     * @param inTopRow its instructions there
+     */
+    public record Line(LineCost cost, long calls, boolean wholeMethod, String topRow, long inTopRow) {}
+
+    private TestedLines(SuiteCost suite) {
+        suite.code().methods().stream()
+                .filter(method -> !method.ofTests() && !method.key().name().equals(MethodCode.LIBRARY))
+                .forEach(method -> main.put(method.key(), method));
+        main.keySet().forEach(method -> mainClasses.add(method.className()));
+        Map<MethodKey, Set<String>> oneTime = oneTimeMethods(suite);
+        // a request inside a test has no costs of methods, because its work is in the test's
+        suite.tests().stream()
+                .filter(row -> !row.inclusive().isEmpty())
+                .forEach(row -> add(row, oneTime.getOrDefault(row.method(), Set.of())));
+    }
+
+    /** Empty unless the counts have the costs of calls. */
+    public static Optional<TestedLines> of(SuiteCost suite) {
+        boolean hasCalls = suite.tests().stream()
+                .flatMap(row -> row.inclusive().stream())
+                .anyMatch(raw -> SourceSite.in(raw.method().descriptor()).isPresent());
+        return hasCalls ? Optional.of(new TestedLines(suite)) : Optional.empty();
+    }
+
+    private Entry entryOf(InclusiveCost raw) {
+        return entries.computeIfAbsent(raw.method(), any -> new Entry(raw));
+    }
+
+    /** By row, the methods that a lazy initialiser ran there. It did its work in the row in which it cost most. */
+    private Map<MethodKey, Set<String>> oneTimeMethods(SuiteCost suite) {
+        LazyInitialisers lazy = new LazyInitialisers(suite.code().files().loaded().stream()
+                .filter(type -> !type.ofTests())
+                .toList());
+        Map<String, Map.Entry<MethodKey, InclusiveCost>> costliest = new HashMap<>();
+        Map<String, Long> calls = new HashMap<>();
+        for (TestCost row : suite.tests()) {
+            for (InclusiveCost raw : row.inclusive()) {
+                Entry entry = entryOf(raw);
+                if (entry.site.isEmpty() && (lazy.setsIfMissing(entry.name) || lazy.sets(entry.name))) {
+                    calls.merge(entry.name, raw.entries(), Long::sum);
+                    costliest.merge(
+                            entry.name,
+                            Map.entry(row.method(), raw),
+                            (one, other) -> one.getValue().instructions() < raw.instructions() ? other : one);
+                }
+            }
+        }
+        Map<MethodKey, Set<String>> methods = new HashMap<>();
+        costliest.forEach((name, row) -> {
+            if (lazy.setsIfMissing(name) || calls.get(name) <= suite.jvms()) {
+                methods.computeIfAbsent(row.getKey(), any -> new HashSet<>()).addAll(lazy.reachedFrom(name));
+            }
+        });
+        return methods;
+    }
+
+    private void add(TestCost row, Set<String> oneTime) {
+        Set<Sum> touched = new HashSet<>();
+        for (InclusiveCost raw : row.inclusive()) {
+            Entry entry = entryOf(raw);
+            if (mainClasses.contains(raw.method().className()) && !oneTime.contains(entry.name)) {
+                entry.cost = entry.cost.plus(MethodCost.countsOf(raw));
+                if (entry.site.isPresent()) {
+                    charge(lineOf(entry, raw.method()), raw.instructions(), raw.blocks(), touched);
+                }
+            }
+        }
+        for (TestDetails.Use use : row.details().orElseThrow().uses()) {
+            if (main.containsKey(use.code()) && (oneTime.isEmpty() || !oneTime.contains(ownerOf(use.code())))) {
+                Sum sum = ownInstructions.computeIfAbsent(use.code(), this::lineOf);
+                charge(sum, use.cost().instructions(), use.cost().blocks(), touched);
+            }
+        }
+        for (Sum sum : touched) {
+            if (sum.inRow > sum.inTopRow) {
+                sum.inTopRow = sum.inRow;
+                sum.topRow = TestCost.nameOf(row.method());
+            }
+            sum.inRow = 0;
+        }
+    }
+
+    private static String ownerOf(MethodKey method) {
+        return SourceNames.stable(method.className()) + "#" + LineCollector.sourceName(method.name());
+    }
+
+    private static void charge(Sum sum, long instructions, long objects, Set<Sum> touched) {
+        sum.instructions += instructions;
+        sum.objects += objects;
+        sum.inRow += instructions;
+        touched.add(sum);
+    }
+
+    private Sum lineOf(Entry call, MethodName method) {
+        if (call.line == null) {
+            SourceSite site = call.site.orElseThrow();
+            call.line = lines.computeIfAbsent(
+                    new Place(method.className(), method.name(), site.file(), site.line(), false), any -> new Sum());
+            call.line.calls.add(call);
+        }
+        return call.line;
+    }
+
+    private Sum lineOf(MethodKey method) {
+        MethodCode code = main.get(method);
+        int first = code.lines().isEmpty() ? 0 : code.lines().get(0).number();
+        Sum sum = lines.computeIfAbsent(
+                new Place(
+                        method.className(),
+                        LineCollector.sourceName(method.name()),
+                        code.sourceFile(),
+                        first,
+                        code.lines().size() > 1),
+                any -> new Sum());
+        sum.method = Optional.of(SourceNames.stable(method));
+        return sum;
+    }
+
+    /** All lines, the most expensive first. */
+    public List<Line> lines() {
+        Map<MethodKey, MethodCost> methods = methods();
+        return lines.entrySet().stream()
+                .map(line -> line(line.getKey(), line.getValue(), methods))
+                .sorted(Comparator.comparingLong(
+                                (Line line) -> -line.cost.counts().instructions())
+                        .thenComparing(line -> line.cost.position()))
+                .toList();
+    }
+
+    private static Line line(Place place, Sum sum, Map<MethodKey, MethodCost> methods) {
+        long inCalls =
+                sum.calls.stream().mapToLong(call -> call.cost.instructions()).sum();
+        Optional<Entry> top = sum.calls.stream()
+                .filter(call -> call.cost.instructions() >= sum.instructions - inCalls)
+                .max(Comparator.comparingLong((Entry call) -> call.cost.instructions())
+                        .thenComparing(call -> call.site.orElseThrow().callee()));
+        return new Line(
+                new LineCost(
+                        place.className,
+                        place.method,
+                        place.file,
+                        place.line,
+                        top.flatMap(call -> call.site)
+                                .map(Actions::describeCall)
+                                .orElse(""),
+                        new Counts(sum.instructions, sum.objects, 0),
+                        Optional.empty()),
+                top.map(call -> call.cost.extra(MethodCost.ENTRIES) - call.cost.extra(InclusiveCost.FIRST_USES))
+                        .or(() -> sum.method.map(methods::get).map(MethodCost::calls))
+                        .orElse(0L),
+                place.wholeMethod,
+                sum.topRow,
+                sum.inTopRow);
+    }
+
+    /** What each method cost with its callees, and each of its calls without the project's code, by stable key. */
+    public Map<MethodKey, MethodCost> methods() {
+        Map<MethodKey, MethodCost> methods = new HashMap<>();
+        entries.values().stream()
+                .filter(entry -> !entry.cost.equals(Counts.ZERO))
+                .forEach(entry -> methods.merge(
+                        entry.method,
+                        entry.site
+                                .map(site -> new MethodCost(Counts.ZERO, Map.of(site, entry.cost)))
+                                .orElseGet(() -> new MethodCost(entry.cost, Map.of())),
+                        MethodCost::plus));
+        return methods;
+    }
+}

@@ -1,0 +1,19 @@
+package dev.postage.report.document;
+
+import dev.postage.report.cost.suite.TestedLines;
+import dev.postage.report.cost.waste.Waste;
+import java.util.List;
+
+/**
+ * What the lines of the main code cost in all tests of a suite, without one-time work.
+ *
+ * @param instructions those of all lines together
+ * @param costliest the most expensive lines and those with advice, the most expensive first
+ * @param advice the work that could be avoided, the most expensive first
+ * @param methods all lines of the methods that matter, the most important method first
+ */
+public record SuiteLineCosts(
+        @AtLeast(0) long instructions,
+        List<TestedLines.Line> costliest,
+        @OmittedIfEmpty List<Waste> advice,
+        @OmittedIfEmpty List<MethodLines> methods) {}

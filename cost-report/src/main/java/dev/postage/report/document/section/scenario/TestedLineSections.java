@@ -1,0 +1,156 @@
+package dev.postage.report.document.section.scenario;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.suite.TestedLines.Line;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.document.ItemCost;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SuiteLineCosts;
+import dev.postage.report.document.TestItem;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.table.ItemTables;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.Savings;
+import dev.postage.report.runs.Counts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The most expensive lines of the main code in the tests of a suite, and the SQL that those repeat. */
+public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
+
+    private static final int USUAL_LINES = 8;
+
+    /** So many of them may be there for their advice alone. */
+    private static final int USUAL_ADVICE = 4;
+
+    private static final int USUAL_STATEMENTS = 3;
+
+    /** A statement is listed if one run of a test or endpoint executes it this often. */
+    private static final int MIN_REPEATS = 3;
+
+    /** One for each suite that has lines. */
+    public static List<TestedLineSections> of(ReportDocument report) {
+        return report.suites().stream()
+                .flatMap(suite -> suite.lines().map(lines -> new TestedLineSections(suite, lines)).stream())
+                .toList();
+    }
+
+    /** The most expensive lines, and those whose advice saves most. */
+    public Section lines(boolean all) {
+        Map<Line, Long> savings = new LinkedHashMap<>();
+        lines.advice()
+                .forEach(waste -> lineOf(waste)
+                        .ifPresent(line ->
+                                savings.merge(line, waste.line().counts().instructions(), Long::sum)));
+        List<Line> advised = savings.keySet().stream()
+                .limit(all ? Long.MAX_VALUE : USUAL_ADVICE)
+                .toList();
+        List<Line> others = lines.costliest().stream()
+                .filter(line -> !advised.contains(line) && (all || percent(line) > 0))
+                .limit(all ? Long.MAX_VALUE : USUAL_LINES - advised.size())
+                .toList();
+        List<Line> shown = Savings.merged(
+                advised,
+                others,
+                Comparator.comparingLong(
+                        line -> Math.max(line.cost().counts().instructions(), savings.getOrDefault(line, 0L))));
+        Table table = Table.light().listing(Content.SOURCE_LINE);
+        table.header().numbers("share", "calls", "per call").text("line", "main cost");
+        shown.forEach(line -> addRows(table, line));
+        return new Content()
+                .labelled(ExpensiveLines.TITLE + " in the tests" + ExpensiveLines.order(!advised.isEmpty()), table)
+                .explanation("Shares are of what your main code does in the tests, without one-time work."
+                        + " Production may use it differently. 'postage flame' shows where the cost of a call goes.")
+                .toUntitledSection(suite.withLabel(ExpensiveLines.TITLE), Prominence.LEAD);
+    }
+
+    private Optional<Line> lineOf(Waste waste) {
+        return lines.costliest().stream()
+                .filter(line -> !line.wholeMethod()
+                        && line.cost().position().equals(waste.line().position()))
+                .findFirst();
+    }
+
+    private void addRows(Table table, Line line) {
+        long instructions = line.cost().counts().instructions();
+        long percent = percent(line);
+        String own = line.wholeMethod() ? "the method's own instructions" : "its own instructions";
+        table.row()
+                .numbers(
+                        (percent == 0 ? "<1" : Long.toString(percent)) + " %",
+                        line.calls() == 0 ? "" : Numbers.whole(line.calls()),
+                        line.calls() == 0 ? "" : Numbers.whole(Math.round((double) instructions / line.calls())))
+                .add(Cell.code(line.cost().position()))
+                .text(line.cost().description().isEmpty() ? own : line.cost().description());
+        List<String> remarks = new ArrayList<>();
+        lines.advice().stream()
+                .filter(waste -> lineOf(waste).equals(Optional.of(line)))
+                .forEach(waste -> remarks.addAll(Savings.sentences(waste, new Counts(lines.instructions(), 0, 0))));
+        Tone tone = remarks.isEmpty() ? Tone.FAINT : Tone.WARNING;
+        if (2 * line.inTopRow() > instructions && suite.tests().size() > 1) {
+            remarks.add((line.inTopRow() == instructions ? "Only in " : "Mostly in ") + shortName(line.topRow()) + ".");
+        }
+        Savings.inLines(remarks, ExpensiveLines.ADVICE_WIDTH)
+                .forEach(text -> table.row()
+                        .add(Cell.EMPTY)
+                        .add(Cell.text(Text.of(text).in(tone)).spanning(4)));
+    }
+
+    private long percent(Line line) {
+        return Math.round(100.0 * line.cost().counts().instructions() / Math.max(1, lines.instructions()));
+    }
+
+    private static String shortName(String row) {
+        return row.replaceFirst("^([a-z_][a-z0-9_]*\\.)+(?=[A-Z])", "");
+    }
+
+    /**
+     * Each statement with the test or endpoint that repeats it most. An endpoint says more than a test that calls it.
+     */
+    public Section repeatedStatements(boolean all) {
+        record Repeat(TestSuite.Test row, TestItem statement) {}
+        Set<String> listed = new HashSet<>();
+        Table table = Table.light();
+        table.header().numbers("per run").text("test or endpoint", "statement");
+        suite.tests().stream()
+                .flatMap(row -> Stream.concat(row.firstItems().stream(), row.laterItems().stream())
+                        .map(item -> new Repeat(row, item)))
+                .filter(each -> each.statement.mean().compareTo(new Amount(MIN_REPEATS, 1)) >= 0)
+                .sorted(Comparator.comparing((Repeat each) -> each.row.request().isEmpty())
+                        .thenComparing(each -> each.statement.mean(), Comparator.<Amount>reverseOrder()))
+                .filter(each -> listed.add(each.statement.item()))
+                .forEach(each -> table.row()
+                        .numbers(Numbers.brief(Numbers.value(each.statement.mean())))
+                        .add(Cell.code(shortName(each.row.name())))
+                        .add(new ItemTables(all)
+                                .name(ItemCost.of(
+                                        each.statement.metric(), each.statement.item(), each.statement.mean()))));
+        Content statements = listed.isEmpty()
+                ? new Content()
+                : new Content().firstRows(table, all ? listed.size() : USUAL_STATEMENTS);
+        return new Content()
+                .labelled("Repeated SQL statements, which may be N+1 queries:", statements)
+                .toUntitledSection(suite.withLabel("Repeated SQL statements"), Prominence.LEAD);
+    }
+
+    /** What to do with the list. */
+    public static Section nextStep() {
+        return new Content()
+                .paragraph("Next, change one of these lines, and see the gain with: postage compare HEAD")
+                .toUntitledSection("Next step", Prominence.FINDING);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.postage.report.document.text;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.runs.Counts;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Says what following a piece of advice would save. */
+public final class Savings {
+
+    /** One percent, in the unit of a {@link #share}. */
+    public static final long PERCENT = 10_000;
+
+    private static final long NOTABLE = 10 * PERCENT;
+
+    private Savings() {}
+
+    /** The largest share that the waste has in instructions, bytes or estimated time, in parts per million. */
+    public static long share(Waste waste, Counts total) {
+        return share(metric(waste, total), waste, total);
+    }
+
+    /** The problem, the remedy and the saving, as sentences. */
+    public static List<String> sentences(Waste waste, Counts total) {
+        List<String> sentences = new ArrayList<>(List.of(waste.problem() + ".", waste.remedy()));
+        MetricId metric = metric(waste, total);
+        long percent = Math.min(100, (share(metric, waste, total) + PERCENT / 2) / PERCENT);
+        if (waste.hasKnownSaving() && percent > 0) {
+            String what = metric == Metric.INSTRUCTIONS
+                    ? "instructions"
+                    : metric == Metric.BYTES ? "bytes" : "estimated time";
+            sentences.add(
+                    "Saves " + (waste.savesAtLeast() ? "at least " : "about ") + percent + " % of the " + what + ".");
+        }
+        return sentences;
+    }
+
+    /** Instructions, unless they would hide most of the saving. */
+    private static MetricId metric(Waste waste, Counts total) {
+        long instructions = share(Metric.INSTRUCTIONS, waste, total);
+        return Stream.of(MetricId.time(), Metric.BYTES)
+                .filter(other -> share(other, waste, total)
+                        >= Math.max(2 * instructions, instructions < PERCENT ? PERCENT : NOTABLE))
+                .findFirst()
+                .orElse(Metric.INSTRUCTIONS);
+    }
+
+    private static long share(MetricId metric, Waste waste, Counts total) {
+        return metric.of(total) <= 0
+                ? 0
+                : Math.round(100.0 * PERCENT * metric.of(waste.line().counts()) / metric.of(total));
+    }
+
+    /**
+     * Merges the lines that have advice with the others, and keeps the order of each list.
+     *
+     * @param weight compares the larger of a line's share and its saving, which decides which list goes next
+     */
+    public static <T> List<T> merged(List<T> advised, List<T> others, Comparator<T> weight) {
+        Deque<T> rest = new ArrayDeque<>(others);
+        List<T> all = new ArrayList<>();
+        for (T line : advised) {
+            while (!rest.isEmpty() && weight.compare(rest.peek(), line) > 0) {
+                all.add(rest.remove());
+            }
+            all.add(line);
+        }
+        all.addAll(rest);
+        return all;
+    }
+
+    /** Puts sentences into as few lines of this width as possible, without breaking any. */
+    public static List<String> inLines(List<String> sentences, int width) {
+        List<String> lines = new ArrayList<>();
+        for (String sentence : sentences) {
+            int last = lines.size() - 1;
+            if (last >= 0 && PlainText.width(lines.get(last) + " " + sentence) <= width) {
+                lines.set(last, lines.get(last) + " " + sentence);
+            } else {
+                lines.add(sentence);
+            }
+        }
+        return lines;
+    }
+}

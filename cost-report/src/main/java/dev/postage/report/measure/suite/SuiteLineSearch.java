@@ -1,0 +1,99 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.report.cost.code.BuiltCode;
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestedLines;
+import dev.postage.report.cost.suite.TestedLines.Line;
+import dev.postage.report.cost.waste.ChangedLineWaste;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.document.MethodLines;
+import dev.postage.report.document.SuiteLineCosts;
+import dev.postage.report.measure.WasteSearch;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Glob;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceVersion;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the lines of a suite that a report shows, and looks for waste in them.
+ *
+ * @param noAdvice the lines and methods whose waste is left out
+ * @param versions tells what a class was compiled from, given its binary name and the name of its file
+ */
+public record SuiteLineSearch(
+        WasteSearch search, List<Glob> noAdvice, BiFunction<String, String, SourceVersion> versions) {
+
+    private static final int MAX_LINES = 30;
+    private static final int MAX_METHODS = 12;
+
+    /** Waste must take one part in this many of the main code's instructions. */
+    private static final int MIN_SHARE = 200;
+
+    /** Empty unless the suite was counted by line. */
+    public Optional<SuiteLineCosts> in(SuiteCost suite) {
+        return TestedLines.of(suite).map(tested -> {
+            List<Line> all = tested.lines();
+            long total = all.stream()
+                    .mapToLong(line -> line.cost().counts().instructions())
+                    .sum();
+            List<Waste> advice = advice(suite, tested.methods(), all, total);
+            Set<String> advised =
+                    advice.stream().map(waste -> waste.line().position()).collect(Collectors.toSet());
+            List<Line> shown = IntStream.range(0, all.size())
+                    .filter(rank -> rank < MAX_LINES
+                            || advised.contains(all.get(rank).cost().position()))
+                    .mapToObj(all::get)
+                    .toList();
+            List<MethodLines> methods = Stream.concat(
+                            advice.stream().map(Waste::line), shown.stream().map(Line::cost))
+                    .filter(line -> line.line() > 0)
+                    .map(line -> around(line, all))
+                    .distinct()
+                    .limit(MAX_METHODS)
+                    .toList();
+            return new SuiteLineCosts(total, shown, advice, methods);
+        });
+    }
+
+    /** Compared with an empty project, every line is a changed one. */
+    private List<Waste> advice(SuiteCost suite, Map<MethodKey, MethodCost> costs, List<Line> lines, long total) {
+        Set<String> classes =
+                lines.stream().map(line -> line.cost().className()).collect(Collectors.toSet());
+        List<CompiledClass> compiled = suite.code().files().loaded().stream()
+                .filter(type -> classes.contains(type.name()))
+                .toList();
+        return BuiltCode.of(Map.of()).editsIn(Map.of("", compiled)).methods().values().stream()
+                .filter(method ->
+                        costs.getOrDefault(method.key(), MethodCost.NONE).calls() > 0)
+                .flatMap(method ->
+                        search.in(new ChangedLineWaste(method, costs.get(method.key()), Counts.ZERO)).stream())
+                .filter(waste -> !waste.hasKnownSaving()
+                        || MIN_SHARE * waste.line().counts().instructions() >= total)
+                .filter(waste -> noAdvice.stream().noneMatch(waste::isAt))
+                .map(waste -> waste.with(waste.line().counts().retaining(MethodCost.OPERATIONS)))
+                .sorted(Comparator.comparingLong(waste -> -waste.line().counts().instructions()))
+                .limit(MAX_LINES)
+                .toList();
+    }
+
+    private MethodLines around(LineCost place, List<Line> all) {
+        List<LineCost> lines = all.stream()
+                .map(Line::cost)
+                .filter(line -> line.className().equals(place.className())
+                        && line.method().equals(place.method()))
+                .toList();
+        return MethodLines.of(place, versions.apply(place.className(), place.file()), lines);
+    }
+}
