@@ -12,6 +12,7 @@ import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestedLines;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SuiteLineCosts;
@@ -224,13 +225,13 @@ final class ReadCommand implements Callable<Integer> {
         if (baseline.isPresent() && judged.baseline().isEmpty()) {
             console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");
         }
-        Optional<SuiteLineCosts> lines = new SuiteLineSearch(
-                        new WasteSearch(
-                                new ClassFiles(List.of()), new SourceFiles(console.directory(), console.environment())),
-                        List.of(),
-                        (type, file) ->
-                                SourceVersion.unknown("Only 'postage report' knows what the tests were compiled from."))
-                .in(suite);
+        SuiteLineSearch search = new SuiteLineSearch(
+                new WasteSearch(new ClassFiles(List.of()), new SourceFiles(console.directory(), console.environment())),
+                List.of(),
+                (type, file) ->
+                        SourceVersion.unknown("Only 'postage report' knows what the tests were compiled from."));
+        Optional<SuiteLineCosts> lines =
+                Optional.of(suite).filter(TestedLines::areIn).map(search::in);
         ReportDocument result = ReportDocument.of(TestSuite.of(judged, savedBaseline.isPresent(), lines));
         ReportDocument report =
                 savedBaseline.isPresent() && !requireChecked ? result : new Account(result).settled(requireChecked);

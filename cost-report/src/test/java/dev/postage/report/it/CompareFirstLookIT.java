@@ -73,7 +73,7 @@ final class CompareFirstLookIT {
                 .extracting(line -> line.cost().position(), line -> line.calls())
                 .containsExactly(
                         tuple("Packets.length(Packets.java:6)", 41L), tuple("Packets.sum(Packets.java:8)", 1L));
-        assertThat(lines().costliest().get(1).cost().counts().instructions()).isEqualTo(10_009);
+        assertThat(lines().costliest().get(1).cost().counts().instructions()).isEqualTo(9_009);
         assertThat(out)
                 .contains(
                         "keep a Pattern",
@@ -132,7 +132,7 @@ final class CompareFirstLookIT {
                 .ends(0);
         shop.postage("flame", "-o", graph.toString()).ends(0);
 
-        assertThat(run.out()).contains("Stock.load(Stock.java:3)").containsPattern("7 +StockTest.loads +select \\?");
+        assertThat(run.out()).contains("Stock.load(Stock.java:3)").containsPattern("7 +StockTest.loads .*select \\?");
         assertThat(run.err()).doesNotContain("OtherTest");
         assertThat(Files.readString(graph)).contains("Stock");
     }

@@ -59,7 +59,8 @@ final class WasteIT {
     @Test
     void followsTheCostIntoALibraryAndTakesNoClassForAnotherOfItsName() throws Exception {
         Path library = Sources.compile(folder.resolve("library"), jackson(), Map.of("Metrics", """
-            public class Metrics {
+            package lib.metrics;
+                public class Metrics {
                 private final com.fasterxml.jackson.databind.ObjectMapper mapper = new com.fasterxml.jackson.databind.ObjectMapper();
                 public int count = 7;
                 public String serialize() throws Exception { return mapper.writeValueAsString(this); }
@@ -82,7 +83,7 @@ final class WasteIT {
             public class Main {
                 public static void main(String[] args) throws Exception {
                     for (int i = Integer.parseInt(args[0]); i > 0; i--) {
-                        Metrics metrics = new Metrics();
+                        var metrics = new lib.metrics.Metrics();
                         metrics.serialize();
                         new CsvMapper();
                     }

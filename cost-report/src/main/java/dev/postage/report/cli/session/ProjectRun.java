@@ -60,10 +60,11 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
                         (type, file) -> sources.onlyText(type, file)
                                 .map(text -> SourceVersion.of(text.digest()))
                                 .orElse(SourceVersion.unknown(file + " is generated, or is in several modules.")))
-                .in(counted.suite())
-                .filter(found -> !found.costliest().isEmpty())
-                .orElseThrow(() -> new LaunchException("the tests ran no lines of the main code that Postage can count."
-                        + " Check that it is compiled with line numbers, and that the tests do not run with -Xint"));
+                .in(counted.suite());
+        if (lines.costliest().isEmpty()) {
+            throw new LaunchException("the tests ran no lines of the main code that Postage can count."
+                    + " Check that it is compiled with line numbers, and that the tests do not run with -Xint");
+        }
         JudgedSuite judged = new SuiteJudge(Optional.empty(), List.of()).judge(counted.suite());
         ReportDocument report = ReportDocument.of(TestSuite.of(judged, false, Optional.of(lines)));
         writer.print(report, false);

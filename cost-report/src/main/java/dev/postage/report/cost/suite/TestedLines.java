@@ -74,7 +74,7 @@ public final class TestedLines {
      */
     public record Line(LineCost cost, long calls, boolean wholeMethod, String topRow, long inTopRow) {}
 
-    private TestedLines(SuiteCost suite) {
+    public TestedLines(SuiteCost suite) {
         suite.code().methods().stream()
                 .filter(method -> !method.ofTests() && !method.key().name().equals(MethodCode.LIBRARY))
                 .forEach(method -> main.put(method.key(), method));
@@ -86,12 +86,11 @@ public final class TestedLines {
                 .forEach(row -> add(row, oneTime.getOrDefault(row.method(), Set.of())));
     }
 
-    /** Empty unless the counts have the costs of calls. */
-    public static Optional<TestedLines> of(SuiteCost suite) {
-        boolean hasCalls = suite.tests().stream()
+    /** Whether the counts have the costs of calls, which shows that they were made by line. */
+    public static boolean areIn(SuiteCost suite) {
+        return suite.tests().stream()
                 .flatMap(row -> row.inclusive().stream())
                 .anyMatch(raw -> SourceSite.in(raw.method().descriptor()).isPresent());
-        return hasCalls ? Optional.of(new TestedLines(suite)) : Optional.empty();
     }
 
     private Entry entryOf(InclusiveCost raw) {

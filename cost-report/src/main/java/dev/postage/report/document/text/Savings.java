@@ -21,9 +21,11 @@ public final class Savings {
 
     private Savings() {}
 
-    /** The largest share that the waste has in instructions, bytes or estimated time, in parts per million. */
+    /** The share of instructions, bytes or estimated time that ranks the waste, in parts per million. */
     public static long share(Waste waste, Counts total) {
-        return share(metric(waste, total), waste, total);
+        long share = share(metric(waste, total), waste, total);
+        // round trips to a real server take far longer than the work that is counted here
+        return waste.hasKnownSaving() ? share : Math.max(share, NOTABLE);
     }
 
     /** The problem, the remedy and the saving, as sentences. */

@@ -19,7 +19,6 @@ import dev.postage.report.runs.SourceVersion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -41,30 +40,29 @@ public record SuiteLineSearch(
     /** Waste must take one part in this many of the main code's instructions. */
     private static final int MIN_SHARE = 200;
 
-    /** Empty unless the suite was counted by line. */
-    public Optional<SuiteLineCosts> in(SuiteCost suite) {
-        return TestedLines.of(suite).map(tested -> {
-            List<Line> all = tested.lines();
-            long total = all.stream()
-                    .mapToLong(line -> line.cost().counts().instructions())
-                    .sum();
-            List<Waste> advice = advice(suite, tested.methods(), all, total);
-            Set<String> advised =
-                    advice.stream().map(waste -> waste.line().position()).collect(Collectors.toSet());
-            List<Line> shown = IntStream.range(0, all.size())
-                    .filter(rank -> rank < MAX_LINES
-                            || advised.contains(all.get(rank).cost().position()))
-                    .mapToObj(all::get)
-                    .toList();
-            List<MethodLines> methods = Stream.concat(
-                            advice.stream().map(Waste::line), shown.stream().map(Line::cost))
-                    .filter(line -> line.line() > 0)
-                    .map(line -> around(line, all))
-                    .distinct()
-                    .limit(MAX_METHODS)
-                    .toList();
-            return new SuiteLineCosts(total, shown, advice, methods);
-        });
+    /** The suite must have been counted by line. */
+    public SuiteLineCosts in(SuiteCost suite) {
+        TestedLines tested = new TestedLines(suite);
+        List<Line> all = tested.lines();
+        long total = all.stream()
+                .mapToLong(line -> line.cost().counts().instructions())
+                .sum();
+        List<Waste> advice = advice(suite, tested.methods(), all, total);
+        Set<String> advised =
+                advice.stream().map(waste -> waste.line().position()).collect(Collectors.toSet());
+        List<Line> shown = IntStream.range(0, all.size())
+                .filter(rank -> rank < MAX_LINES
+                        || advised.contains(all.get(rank).cost().position()))
+                .mapToObj(all::get)
+                .toList();
+        List<MethodLines> methods = Stream.concat(
+                        advice.stream().map(Waste::line), shown.stream().map(Line::cost))
+                .filter(line -> line.line() > 0)
+                .map(line -> around(line, all))
+                .distinct()
+                .limit(MAX_METHODS)
+                .toList();
+        return new SuiteLineCosts(total, shown, advice, methods);
     }
 
     /** Compared with an empty project, every line is a changed one. */
