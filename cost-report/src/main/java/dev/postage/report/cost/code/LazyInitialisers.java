@@ -25,7 +25,8 @@ public final class LazyInitialisers {
 
     private final Map<String, Set<String>> callees = new HashMap<>();
     private final Set<String> guarded = new HashSet<>();
-    private final Set<String> writers = new HashSet<>();
+    private final Map<String, Set<String>> writtenFields = new HashMap<>();
+    private final Set<String> testedFields = new HashSet<>();
 
     /** Reads the project's classes. Methods go by their {@code package.Class#method}. */
     public LazyInitialisers(List<CompiledClass> classes) {
@@ -45,13 +46,17 @@ public final class LazyInitialisers {
                 callees.computeIfAbsent(name, any -> new HashSet<>())
                         .add(SourceNames.stable(call.owner.replace('/', '.')) + "#" + call.name);
             } else if (each instanceof FieldInsnNode field && "L[Z".indexOf(field.desc.charAt(0)) >= 0) {
+                String qualified = field.owner + "." + field.name;
                 if (field.getOpcode() == Opcodes.GETSTATIC && isTested(field)) {
-                    tested.add(field.name);
+                    tested.add(qualified);
+                } else if (field.getOpcode() == Opcodes.PUTSTATIC && tested.contains(qualified)) {
+                    guarded.add(name);
                 } else if (field.getOpcode() == Opcodes.PUTSTATIC) {
-                    (tested.contains(field.name) ? guarded : writers).add(name);
+                    writtenFields.computeIfAbsent(name, any -> new HashSet<>()).add(qualified);
                 }
             }
         }
+        testedFields.addAll(tested);
     }
 
     private static boolean isTested(AbstractInsnNode read) {
@@ -67,9 +72,9 @@ public final class LazyInitialisers {
         return guarded.contains(method);
     }
 
-    /** Whether it sets one without a test, which its caller may have made. */
+    /** Whether it sets one that another method tests, which may be its caller. */
     public boolean sets(String method) {
-        return writers.contains(method);
+        return writtenFields.getOrDefault(method, Set.of()).stream().anyMatch(testedFields::contains);
     }
 
     /** The method and all that it calls, directly or not, as far as their names tell. */
