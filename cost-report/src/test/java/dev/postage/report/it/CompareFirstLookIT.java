@@ -105,7 +105,7 @@ final class CompareFirstLookIT {
 
         assertThat(files()).isEqualTo(files);
         assertThat(run.err()).contains("counted only up to a failure", "TillTest.adds");
-        assertThat(Files.readString(page)).contains("kept = new int[4]", "core.TillTest", "web.TillTest");
+        assertThat(Files.readString(page)).contains("i &lt; 3000", "i &lt; 1000", ">24,006<", ">8,006<");
     }
 
     @Test
