@@ -6,7 +6,7 @@ import java.util.Optional;
  * A stretch of code within one source line. If the agent splits a class by line, each stretch of a method is counted like a
  * method of its own, whose descriptor is followed by these fields. A call is a stretch by itself.
  *
- * @param file the name of the source file, without a folder
+ * @param file the name of the source file; with the folders of its package only if that is not the package of the class
  * @param line from 1
  * @param digest of the line's bytecode in this method; it stays the same when the line moves
  * @param callee what a call invokes, as {@code package.Class#method} or one of the constants here; empty for other code

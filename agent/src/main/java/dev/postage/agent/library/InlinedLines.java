@@ -1,40 +1,87 @@
 package dev.postage.agent.library;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Maps the lines of inlined Kotlin functions, which the compiler numbers beyond the end of the file, to the line of their
- * call. The map is the stratum {@code KotlinDebug} of the class's source map (JSR 45).
+ * Maps the line numbers of a Kotlin class to its source, by the class's source map (JSR 45).
+ *
+ * <p>The compiler numbers inlined code beyond the end of the file. It counts at the line of its call, which the stratum
+ * {@code KotlinDebug} has. A crossinline lambda has no call: it is compiled into a copy of the inline function's class,
+ * which names that function's file, and only the stratum {@code Kotlin} says where the lambda was written.
  */
 public final class InlinedLines {
-    private static final String STRATUM = "*S KotlinDebug\n";
-    private static final String LINES = "*L\n";
     private static final int MAX_DIGITS = 6;
 
-    /** Each holds the first line in the class file, the number of lines, and the line of the call. */
-    private final List<int[]> ranges = new ArrayList<>();
+    private final String className;
+    private final String file;
+    private final List<Range> ranges = new ArrayList<>();
+    private String ownFile;
 
-    /** Reads the attribute {@code SourceDebugExtension}. Anything that is not understood is ignored. */
-    public InlinedLines(String sourceMap) {
-        int stratum = sourceMap.indexOf(STRATUM);
-        int section = stratum < 0 ? -1 : sourceMap.indexOf(LINES, stratum);
-        int start = section < 0 ? sourceMap.length() : section + LINES.length();
-        while (start < sourceMap.length() && sourceMap.charAt(start) != '*') {
+    /**
+     * So many lines of the class file, starting with {@code first}. All are at one line, unless they {@code advance}.
+     */
+    private record Range(int first, int count, String file, int line, boolean advance) {}
+
+    /**
+     * Reads a source map. Anything that is not understood is ignored.
+     *
+     * @param className with slashes
+     * @param file the attribute {@code SourceFile}
+     * @param sourceMap the attribute {@code SourceDebugExtension}
+     */
+    public InlinedLines(String className, String file, String sourceMap) {
+        this.className = className;
+        this.file = file;
+        ownFile = file;
+        read(sourceMap, "*S KotlinDebug\n", false);
+        read(sourceMap, "*S Kotlin\n", true);
+    }
+
+    private void read(String sourceMap, String stratum, boolean advance) {
+        Map<Integer, String> files = new HashMap<>();
+        String section = "";
+        String previous = "";
+        int start = sourceMap.indexOf(stratum);
+        start = start < 0 ? sourceMap.length() : start + stratum.length();
+        while (start < sourceMap.length() && !sourceMap.startsWith("*S", start)) {
             int end = sourceMap.indexOf('\n', start);
             end = end < 0 ? sourceMap.length() : end;
-            add(sourceMap.substring(start, end));
+            String entry = sourceMap.substring(start, end);
+            if (entry.startsWith("*")) {
+                section = entry;
+            } else if (section.equals("*L")) {
+                addRange(entry, files, advance);
+            } else if (previous.startsWith("+ ")) {
+                files.put(number(previous, 2), fileOf(previous.substring(previous.indexOf(' ', 2) + 1), entry));
+            }
+            previous = entry;
             start = end + 1;
         }
     }
 
-    /** An entry is {@code call#file[,repeats]:first[,increment]}. */
-    private void add(String entry) {
+    /** @param owner the class that was compiled from the file */
+    private String fileOf(String name, String owner) {
+        if (className.startsWith(owner.concat("$"))) {
+            ownFile = name;
+        }
+        String folder = owner.substring(0, owner.lastIndexOf('/') + 1);
+        if (folder.equals(className.substring(0, className.lastIndexOf('/') + 1))) {
+            return name;
+        }
+        return folder.concat(name);
+    }
+
+    /** An entry is {@code line#file[,repeats]:first[,increment]}. */
+    private void addRange(String entry, Map<Integer, String> files, boolean advance) {
         int colon = entry.indexOf(':');
         if (colon > 0) {
             String input = entry.substring(0, colon);
             String output = entry.substring(colon + 1);
-            ranges.add(new int[] {number(output, 0), factor(input) * factor(output), number(input, 0)});
+            String source = files.getOrDefault(number(input, input.indexOf('#') + 1), file);
+            ranges.add(new Range(number(output, 0), factor(input) * factor(output), source, number(input, 0), advance));
         }
     }
 
@@ -55,14 +102,29 @@ public final class InlinedLines {
         return number;
     }
 
-    /** The line of the source file that a line number of the class file stands for. */
+    /** The name of the file whose code the class was compiled for. */
+    public String ownFile() {
+        return ownFile;
+    }
+
+    /** The file of a line number of the class file; after the folders of its package if the class is in another one. */
+    public String sourceFile(int line) {
+        return rangeOf(line).file();
+    }
+
+    /** The line in that file. */
     public int sourceLine(int line) {
+        Range range = rangeOf(line);
+        return range.advance() ? range.line() + line - range.first() : range.line();
+    }
+
+    private Range rangeOf(int line) {
         for (int i = 0; i < ranges.size(); i++) {
-            int[] range = ranges.get(i);
-            if (line >= range[0] && line - range[0] < range[1]) {
-                return range[2];
+            Range range = ranges.get(i);
+            if (line >= range.first() && line - range.first() < range.count()) {
+                return range;
             }
         }
-        return line;
+        return new Range(line, 1, file, line, false);
     }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -41,20 +42,33 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
     @Override
     public int handleParseException(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
+        Optional<String> unknown = Typos.unknownOption(command);
         if (failure instanceof UnmatchedArgumentException unmatched && isCommand(unmatched)) {
-            console.note("unknown command '" + unmatched.getUnmatched().get(0) + "': use one of " + commands(command));
+            console.note(Typos.unknownCommand(unmatched.getUnmatched().get(0), commands(command)));
+        } else if (unknown.isPresent()) {
+            // its value would otherwise be blamed, as an argument that nobody asked for
+            console.note(secrets(command, arguments).hideIn(Typos.message(unknown.get(), options(command))));
+        } else if (failure.getArgSpec() != null
+                && failure.getArgSpec().isPositional()
+                && options(command).contains("--scenario")) {
+            console.note(secrets(command, arguments)
+                    .hideIn("'" + failure.getValue()
+                            + "' is not a number of messages. To select a scenario, use --scenario NAME"));
         } else {
-            console.note(secrets(failure, arguments).hideIn(failure.getMessage()));
-            showUsage(failure, command);
+            console.note(secrets(command, arguments).hideIn(failure.getMessage()));
+            if (failure instanceof UnmatchedArgumentException) {
+                Stream.of(command.getCommandSpec().usageMessage().customSynopsis())
+                        .forEach(synopsis -> err.println("Usage: " + synopsis.strip()));
+            }
         }
         return wrongUsage(command);
     }
 
     /** Words that Postage does not understand may have been meant for the program. */
-    private Secrets secrets(ParameterException failure, String[] arguments) {
+    private Secrets secrets(CommandLine command, String[] arguments) {
         Secrets secrets = Secrets.inCommandLine(List.of(arguments), console.directory());
-        if (failure instanceof UnmatchedArgumentException unknown && unknown.isUnknownOption()) {
-            secrets.addArguments(unknown.getUnmatched());
+        if (Typos.unknownOption(command).isPresent()) {
+            secrets.addArguments(command.getUnmatchedArguments());
         }
         return secrets;
     }
@@ -78,21 +92,8 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
                 && !failure.getUnmatched().get(0).startsWith("-");
     }
 
-    private void showUsage(ParameterException failure, CommandLine command) {
-        boolean positional =
-                failure.getArgSpec() != null && failure.getArgSpec().isPositional();
-        if (positional && options(command).contains("--scenario")) {
-            err.println("To select a scenario, use --scenario NAME.");
-        }
-        if (failure instanceof UnmatchedArgumentException) {
-            console.say("Valid options are " + String.join(", ", options(command)) + ".");
-            for (String synopsis : command.getCommandSpec().usageMessage().customSynopsis()) {
-                err.println("Usage: " + synopsis.strip());
-            }
-        }
-    }
-
-    private static Set<String> options(CommandLine command) {
+    /** The long names of the options that are not hidden. */
+    static Set<String> options(CommandLine command) {
         Set<String> options = new TreeSet<>();
         for (OptionSpec option : command.getCommandSpec().options()) {
             if (!option.hidden()) {

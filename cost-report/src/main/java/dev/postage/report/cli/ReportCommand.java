@@ -102,6 +102,7 @@ final class ReportCommand implements Callable<Integer> {
     @Override
     public Integer call()
             throws ConfigurationException, DocumentException, LaunchException, IOException, InterruptedException {
+        requireKnownOptions();
         if (details.isPresent()) {
             return printDetails(details.get());
         }
@@ -135,6 +136,33 @@ final class ReportCommand implements Callable<Integer> {
         return report.exitCode();
     }
 
+    /**
+     * This command passes on what it does not know, so a typo would be reported as another command's, or as a
+     * measurement.
+     */
+    private void requireKnownOptions() {
+        List<CommandLine> commands = List.of(
+                spec.commandLine(),
+                spec.parent().subcommands().get("check"),
+                spec.parent().subcommands().get("count"));
+        for (String option : Typos.optionsIn(
+                PositionalArguments.of(spec.commandLine(), measuring).names())) {
+            if (option.startsWith("--")
+                    && commands.stream()
+                            .allMatch(line -> line.getCommandSpec().findOption(option) == null
+                                    && !line.getCommandSpec()
+                                            .negatedOptionsMap()
+                                            .containsKey(option))) {
+                throw new UsageException(Typos.message(
+                        option,
+                        commands.stream()
+                                .flatMap(line -> FailureHandler.options(line).stream())
+                                .distinct()
+                                .toList()));
+            }
+        }
+    }
+
     private int printDetails(String name) throws DocumentException, IOException {
         if (!measuring.isEmpty()
                 || spec.commandLine().getParseResult().matchedOptions().size() > 1) {
@@ -146,7 +174,7 @@ final class ReportCommand implements Callable<Integer> {
         boolean hasLines = report.upgrade().isEmpty()
                 && report.measured().stream()
                         .anyMatch(measured -> measured.sourceLines().isPresent());
-        new DocumentWriter(console, true).showingLines(hasLines).print(report, false);
+        new DocumentWriter(console, true).showingLines(hasLines).print(report, true);
         return report.exitCode();
     }
 
@@ -161,7 +189,8 @@ final class ReportCommand implements Callable<Integer> {
 
     private boolean isFileName(String word) {
         return !word.matches("-.*|[0-9]+")
-                && (word.endsWith(".json") || Files.exists(console.directory().resolve(word)));
+                && (word.matches(".*[./\\\\].*")
+                        || Files.exists(console.directory().resolve(word)));
     }
 
     /** Runs check or count with the arguments that this command does not know. */

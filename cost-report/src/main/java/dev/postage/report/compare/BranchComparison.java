@@ -105,6 +105,7 @@ public record BranchComparison(
         Upgrade upgrade = report.upgrade().orElseThrow();
         List<String> all = new ArrayList<>(notes);
         all.addAll(upgrade.notes());
-        return report.of(new Upgrade(upgrade.jars(), all, upgrade.changedMethods(), upgrade.benchmarksOverBudget()));
+        return report.of(new Upgrade(
+                upgrade.jars(), all, upgrade.changedMethods(), upgrade.benchmarksOverBudget(), upgrade.background()));
     }
 }

@@ -35,8 +35,12 @@ public record CommitMessages(List<AcceptLine> lines, List<String> warnings) {
         Upgrade upgrade = comparison.upgrade().orElse(new Upgrade(List.of(), List.of()));
         notes.addAll(upgrade.notes());
         ReportDocument accepted = acceptor.accepted();
-        return accepted.of(
-                new Upgrade(upgrade.jars(), notes, ChangedMethod.in(accepted), upgrade.benchmarksOverBudget()));
+        return accepted.of(new Upgrade(
+                upgrade.jars(),
+                notes,
+                ChangedMethod.in(accepted),
+                upgrade.benchmarksOverBudget(),
+                upgrade.background()));
     }
 
     private static String malformed(String commit, String text) {

@@ -85,7 +85,10 @@ record TestComparison(
                 .forEach(findings.uncheckedModules()::addAll);
         findings.uncheckedModules().addAll(before.troubles().keySet());
         List<String> notes = findings.notes();
-        notes.addAll(new SuiteComparisonNotes(base.name(), before, counted, suites).sentences());
+        SuiteComparisonNotes gaps = new SuiteComparisonNotes(base.name(), before, counted, suites);
+        notes.addAll(gaps.warnings());
+        findings.background().addAll(gaps.background());
+        suites.build().adjustments().replacedJava().ifPresent(findings.background()::add);
         notes.addAll(suites.build().adjustments().notes());
         notes.addAll(before.notes());
         if (!new Account(findings.merged()).uncheckedMethods().isEmpty()) {

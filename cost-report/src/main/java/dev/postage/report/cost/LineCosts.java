@@ -33,7 +33,7 @@ import java.util.function.BiFunction;
  * @param calls the trees that the lines come from, to compare with those of another version
  * @param waste the avoidable work in the steady cost
  * @param hotSpots by the position of a line, the method and jar of a library that most of its cost is in
- * @param sources what the lines were compiled from, by the binary name of their class
+ * @param sources what the lines were compiled from, by their {@link LineCost#source}
  */
 public record LineCosts(
         List<MeasuredLine> lines,
@@ -164,7 +164,7 @@ public record LineCosts(
         lines.stream()
                 .map(MeasuredLine::place)
                 .filter(place -> !place.file().isEmpty())
-                .forEach(place -> found.put(place.className(), versions.apply(place.className(), place.file())));
+                .forEach(place -> found.put(place.source(), versions.apply(place.className(), place.file())));
         return new LineCosts(lines, owners, cold, problem, leaks, smallerSizes, system, calls, waste, hotSpots, found);
     }
 

@@ -88,7 +88,8 @@ public final class AcceptedReport {
                                 .map(own -> acceptor.acceptances(List.of(own.excess()))
                                         .get(0))))
                         .toList(),
-                upgrade.benchmarksOverBudget());
+                upgrade.benchmarksOverBudget(),
+                upgrade.background());
     }
 
     private Measured accepted(Measured measured) {

@@ -6,6 +6,7 @@ import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.MethodGrowth;
+import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.account.ExitPolicy;
@@ -30,6 +31,8 @@ public record Account(ReportDocument report) {
         NOTICE,
         ACCEPTED,
         OVER_LIMIT,
+        NEW,
+        EDITED,
         NOT_CHECKED,
         NO_LIMITS,
         UNDECIDED,
@@ -72,6 +75,15 @@ public record Account(ReportDocument report) {
                         .map(suite -> suite.with(
                                 suite.label(), suite.exitCode(), suite.account().map(change)))
                         .toList());
+    }
+
+    /** The same report for people, to whom the label of an only suite says nothing. */
+    public ReportDocument withoutLoneLabel() {
+        if (report.suites().size() != 1) {
+            return report;
+        }
+        TestSuite suite = report.suites().get(0);
+        return report.with(report.exitCode(), List.of(suite.with(Optional.empty(), suite.exitCode(), suite.account())));
     }
 
     /** The missing tests of each suite that has any. */
@@ -144,6 +156,23 @@ public record Account(ReportDocument report) {
                 && !inScenarios.contains(method.code().key())
                 && !blamed.contains(method.code().key().className() + "#"
                         + method.code().key().name()));
+    }
+
+    /**
+     * The {@link #uncheckedMethods} that a reader must hear about. A new method has no earlier cost, so it is enough
+     * that it was measured, unless the exit code says otherwise.
+     */
+    public List<ChangedCode> unmeasuredMethods() {
+        boolean required =
+                report.suites().stream().anyMatch(suite -> suite.checked().required());
+        Set<MethodKey> measured = ChangedMethod.in(report).stream()
+                .filter(method ->
+                        !required && method.wasAdded() && !method.costs().isEmpty())
+                .map(method -> method.code().key())
+                .collect(Collectors.toSet());
+        return uncheckedMethods().stream()
+                .filter(code -> !measured.contains(code.key()))
+                .toList();
     }
 
     private List<ChangedCode> methods(Predicate<Checked.Method> chosen) {
@@ -230,8 +259,16 @@ public record Account(ReportDocument report) {
         }
         suite.checked()
                 .notChecked()
-                .forEach(row -> rows.put(new TestSuite.TestName(row.name(), row.descriptor()), Result.NOT_CHECKED));
+                .forEach(row -> rows.put(new TestSuite.TestName(row.name(), row.descriptor()), of(row.reason())));
         suite.limits(Outcome.BROKEN).forEach(check -> rows.put(check.test(), Result.OVER_LIMIT));
         return rows.values();
+    }
+
+    private static Result of(Unchecked reason) {
+        return switch (reason) {
+            case NEW -> Result.NEW;
+            case EDITED, OTHER_DATA -> Result.EDITED;
+            case FAILING, REPAIRED, UNCOUNTED, WAIVED -> Result.NOT_CHECKED;
+        };
     }
 }

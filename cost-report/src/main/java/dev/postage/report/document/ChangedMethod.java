@@ -3,6 +3,7 @@ package dev.postage.report.document;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Limit;
@@ -94,6 +95,11 @@ public record ChangedMethod(
     /** Those of a report, the most important first; none unless it compares two commits. */
     public static List<ChangedMethod> in(ReportDocument report) {
         return report.upgrade().map(Upgrade::changedMethods).orElse(List.of());
+    }
+
+    /** Whether the base has no such method. */
+    public boolean wasAdded() {
+        return code.kind() == CodeChange.Kind.ADDED;
     }
 
     /** Its name in a {@code Postage-Accept} line. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * What the check of a suite covered.
@@ -124,5 +125,22 @@ public record Checked(
                 acceptances,
                 modules,
                 tests);
+    }
+
+    Checked withPlaces(UnaryOperator<ChangedCode> place) {
+        List<Method> methods = changedMethods.stream()
+                .map(it -> new Method(place.apply(it.code()), it.checked()))
+                .toList();
+        return new Checked(
+                conclusive,
+                notChecked,
+                absent,
+                methods,
+                outside,
+                required,
+                incomplete,
+                acceptances,
+                uncheckedModules,
+                missingTests);
     }
 }

@@ -47,7 +47,9 @@ public record MethodLines(String className, String method, String file, SourceVe
 
     /** Whether a line belongs to this method. */
     public boolean has(LineCost line) {
-        return line.className().equals(className) && line.method().equals(method);
+        return line.className().equals(className)
+                && line.method().equals(method)
+                && line.file().equals(file);
     }
 
     /** The method of a line, given the costs of its lines. */
@@ -81,7 +83,7 @@ public record MethodLines(String className, String method, String file, SourceVe
                         .mapToObj(i -> all.lines().get(i).place()));
         return Stream.of(named, expensive, changed)
                 .flatMap(lines -> lines)
-                .filter(line -> all.sources().containsKey(line.className()))
+                .filter(line -> all.sources().containsKey(line.source()))
                 .map(line -> around(line, all, growth))
                 .filter(method -> !method.lines.isEmpty())
                 .distinct()
@@ -97,9 +99,7 @@ public record MethodLines(String className, String method, String file, SourceVe
         Map<Integer, Line> lines = new TreeMap<>();
         IntStream.range(0, all.lines().size()).forEach(i -> {
             LineCost other = all.lines().get(i).place();
-            if (other.className().equals(place.className())
-                    && other.method().equals(place.method())
-                    && other.line() > 0) {
+            if (other.source().equals(place.source()) && other.method().equals(place.method()) && other.line() > 0) {
                 LineCost cost = all.lines().get(i).cost(counts -> counts.instructions() + counts.bytes());
                 Line line = new Line(
                         cost.line(),
@@ -113,7 +113,7 @@ public record MethodLines(String className, String method, String file, SourceVe
                 place.className(),
                 place.method(),
                 place.file(),
-                all.sources().get(place.className()),
+                all.sources().get(place.source()),
                 List.copyOf(lines.values()));
     }
 }

@@ -117,7 +117,13 @@ public record TestSuite(
             Optional<Boolean> continued,
             Optional<Boolean> handsOver,
             @OmittedIfEmpty List<ChangedCode> contributors,
-            Optional<Boolean> causeOnlyCalls) {}
+            Optional<Boolean> causeOnlyCalls) {
+
+        /** What it stands for. */
+        public RowKind kind() {
+            return request.map(Request::kind).orElse(RowKind.TEST);
+        }
+    }
 
     /**
      * What a row of requests stands for.
@@ -284,11 +290,28 @@ public record TestSuite(
         boolean fails = !broken.isEmpty() || other.outside().stream().anyMatch(LargeGrowth::fails);
         ExitCode code =
                 ExitPolicy.afterWaivers(outcome(), fails, other.incomplete().orElse(false));
-        return with(label, code.code(), Optional.of(other), checks, open);
+        return with(label, code.code(), Optional.of(other), checks, open, notices);
     }
 
     TestSuite with(Optional<String> otherLabel, int otherExitCode, Optional<Checked> otherAccount) {
-        return with(otherLabel, otherExitCode, otherAccount, limits, causes);
+        return with(otherLabel, otherExitCode, otherAccount, limits, causes, notices);
+    }
+
+    TestSuite withPlaces(UnaryOperator<ChangedCode> place) {
+        UnaryOperator<List<Cause>> placed = all -> all.stream()
+                .map(it -> new Cause(
+                        place.apply(it.code()),
+                        it.tests(),
+                        it.alternatives().stream().map(place).toList(),
+                        it.indirect()))
+                .toList();
+        return with(
+                label,
+                exitCode,
+                account.map(own -> own.withPlaces(place)),
+                limits,
+                placed.apply(causes),
+                placed.apply(notices));
     }
 
     private TestSuite with(
@@ -296,7 +319,8 @@ public record TestSuite(
             int otherExitCode,
             Optional<Checked> otherAccount,
             List<Check> checks,
-            List<Cause> otherCauses) {
+            List<Cause> otherCauses,
+            List<Cause> otherNotices) {
         return new TestSuite(
                 otherLabel,
                 otherExitCode,
@@ -313,7 +337,7 @@ public record TestSuite(
                 uncountedMetrics,
                 unmeasuredLimits,
                 otherCauses,
-                notices,
+                otherNotices,
                 leftOut,
                 process,
                 snapshots,

@@ -10,18 +10,30 @@ import java.util.stream.Stream;
  * @param notes warnings that the two sides may not do the same work
  * @param changedMethods the new and changed methods, if the sides are commits
  * @param benchmarksOverBudget the names of the benchmarks that were not measured, to save time
+ * @param background those of the notes that only say how the sides were measured, and ask nothing of the reader
  */
 public record Upgrade(
         List<JarChange> jars,
         List<String> notes,
         @OmittedIfEmpty List<ChangedMethod> changedMethods,
-        @OmittedIfEmpty List<String> benchmarksOverBudget) {
+        @OmittedIfEmpty List<String> benchmarksOverBudget,
+        @OmittedIfEmpty List<String> background) {
 
     public Upgrade {
         jars = List.copyOf(jars);
         notes = List.copyOf(notes);
         changedMethods = List.copyOf(changedMethods);
         benchmarksOverBudget = List.copyOf(benchmarksOverBudget);
+        background = List.copyOf(background);
+    }
+
+    /** An upgrade whose notes are all warnings. */
+    public Upgrade(
+            List<JarChange> jars,
+            List<String> notes,
+            List<ChangedMethod> changedMethods,
+            List<String> benchmarksOverBudget) {
+        this(jars, notes, changedMethods, benchmarksOverBudget, List.of());
     }
 
     /** An upgrade that leaves out no benchmarks. */
@@ -37,13 +49,14 @@ public record Upgrade(
     /** The union of both, without duplicates. */
     Upgrade with(Upgrade other) {
         return new Upgrade(
-                Stream.concat(jars.stream(), other.jars.stream()).distinct().toList(),
-                Stream.concat(notes.stream(), other.notes.stream()).distinct().toList(),
-                Stream.concat(changedMethods.stream(), other.changedMethods.stream())
-                        .distinct()
-                        .toList(),
-                Stream.concat(benchmarksOverBudget.stream(), other.benchmarksOverBudget.stream())
-                        .distinct()
-                        .toList());
+                union(jars, other.jars),
+                union(notes, other.notes),
+                union(changedMethods, other.changedMethods),
+                union(benchmarksOverBudget, other.benchmarksOverBudget),
+                union(background, other.background));
+    }
+
+    private static <T> List<T> union(List<T> one, List<T> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 }

@@ -19,7 +19,11 @@ public record OwnCode(Set<String> prefixes) {
 
     /** The own code of the run or baseline with these conditions, as {@link Fingerprint#PACKAGES} lists it. */
     public static OwnCode of(Fingerprint conditions) {
-        String prefixes = conditions.entries().getOrDefault(Fingerprint.PACKAGES, "");
+        return of(conditions.entries().getOrDefault(Fingerprint.PACKAGES, ""));
+    }
+
+    /** The same from the value of that entry. */
+    public static OwnCode of(String prefixes) {
         return new OwnCode(Stream.of(prefixes.split(" "))
                 .filter(prefix -> !prefix.isEmpty())
                 .collect(Collectors.toSet()));
@@ -44,8 +48,9 @@ public record OwnCode(Set<String> prefixes) {
 
     /** Whether a method is in a class that was generated, or relocated from a library, whatever its package. */
     public static boolean isForeign(MethodKey method) {
+        // what Kotlin generates for a crossinline lambda holds the user's code
         return dev.postage.agent.library.handler.OwnCode.isForeign(
-                method.className().replace('.', '/'));
+                method.className().replace('.', '/').replace("$$inlined$", "$"));
     }
 
     /** Whether it is a method of an own class. A baseline's sum of a package and an allocated type are not methods. */

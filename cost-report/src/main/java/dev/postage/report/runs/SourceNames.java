@@ -28,6 +28,11 @@ public final class SourceNames {
         return stable(className.substring(className.lastIndexOf('.') + 1));
     }
 
+    /** Whether a class has only a number for a name. People know its code by file and line. */
+    public static boolean isAnonymous(String className) {
+        return stable(className).endsWith("$N");
+    }
+
     /** Spares most names of nested classes the regular expression. */
     private static boolean hasDigit(String name) {
         for (int i = 0; i < name.length(); i++) {

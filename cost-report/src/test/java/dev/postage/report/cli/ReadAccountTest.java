@@ -39,7 +39,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
     @Test
     void namesWhatWasNotCheckedAndFailsOnlyOnRequest() throws IOException {
         build(HEAVIER.replace("19", "7"), TESTS.replace("200", "201"));
-        String sums = "1 pass, 1 cannot tell (not checked); checked tests ran 1 of 2 changed methods";
+        String sums = "1 pass, 1 edited; 2 changed methods: 1 checked, 1 not checked";
 
         assertThat(check(0))
                 .contains(sums, "no checked test ran it: Unused.tax(Main.java:2)", "has changed: SkuTest.two");
@@ -47,7 +47,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
         assertThat(run(4, "merge", "x.json").out()).contains(sums);
 
         build(HEAVIER, TESTS);
-        assertThat(check(0, "--require-checked")).contains("2 pass; checked tests ran 1 of 1 changed method");
+        assertThat(check(0, "--require-checked")).contains("2 pass; 1 changed method: 1 checked");
     }
 
     @Test
@@ -56,10 +56,10 @@ final class ReadAccountTest extends BuiltProjectFixture {
         check(0);
 
         build(HEAVIER, ALL_EDITED);
-        assertThat(check(4)).contains("NOTHING WAS CHECKED", "2 cannot tell (not checked); checked tests ran 0 of 1");
+        assertThat(check(4)).contains("NOTHING WAS CHECKED", "2 edited; 1 changed method: 1 not checked");
 
         turnIntoVersion5();
-        assertThat(check(0)).contains("2 cannot tell (not checked)");
+        assertThat(check(0)).contains("2 edited");
         assertThat(read(1, counts(), "--baseline", "main", "--require-checked").err())
                 .contains("needs a baseline that lists all");
     }

@@ -64,7 +64,7 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
     }
 
     @Test
-    void testsThatOnlyTakeLocksComeLastAndAreCutOff() throws IOException {
+    void testsThatOnlyTakeLocksComeLastAndStayOutOfAComment() throws IOException {
         writeTests(IntStream.range(0, 12)
                 .mapToObj(i -> test("test" + i, i == 9 ? 2 : 0, 1))
                 .toList());
@@ -72,15 +72,14 @@ final class ReadBuiltInMetricTest extends ReadCommandFixture {
         assertThat(read(0, FILE, "--all", "--markdown", "x.md").out())
                 .containsPattern("also per run\nshop.CartTest.test9 +2 SQL statements, 1 lock taken\n")
                 .doesNotContain(" more\n");
-        assertThat(text("x.md")).contains("\nand 2 more tests\n");
+        assertThat(text("x.md")).doesNotContain("lock taken");
     }
 
     @Test
     void namesTheStatementsOfAListenerAndThoseThatGrew() throws IOException {
         writeTests(List.of(listener(3, new ItemCount(0, "select a", 1))));
         assertThat(read(0, FILE, "--verbose", "--save-baseline", "main").out())
-                .containsPattern(
-                        "per run:\n +count +test or listener +statement\n +1 +shop.Orders.on, later runs +select a\n");
+                .containsPattern("per run:\n +count +test +statement\n +1 +shop.Orders.on, later runs +select a\n");
         assertThat(text("baselines/main.tests")).contains("item sql.statements 1 select a | ");
         writeTests(List.of(listener(5, new ItemCount(0, "select a", 1), new ItemCount(0, "select b", 20))));
 

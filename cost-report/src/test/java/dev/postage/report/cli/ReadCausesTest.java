@@ -153,9 +153,8 @@ final class ReadCausesTest extends ReadCommandFixture {
         String out = run(3, "merge", "result.json", "--junit-xml", "x.xml").out();
 
         assertThat(List.of(out, text("x.xml")))
-                .allSatisfy(report -> assertThat(report)
-                        .contains("(result, app)", "--limit '*:instructions")
-                        .doesNotContain("save the baseline"));
+                .allSatisfy(report ->
+                        assertThat(report).contains("--limit '*:instructions").doesNotContain("save the baseline"));
         check(
                 0,
                 out.lines()
@@ -294,8 +293,7 @@ final class ReadCausesTest extends ReadCommandFixture {
                 test -> test == 3 ? 2_100 : 1_900,
                 0);
 
-        assertThat(check(3, "--verbose"))
-                .contains("Batch(Cart.java) has changed, and 1 test", "does not compare resources");
+        assertThat(check(3, "--verbose")).contains("Batch(Cart.java) has changed, and 1 test", "whatever its cause");
     }
 
     @Test

@@ -56,7 +56,7 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
     }
 
     @Test
-    void markdownRanksAllTestsByAnExtraMetric() throws IOException {
+    void markdownRanksTheTopTestsByAnExtraMetric() throws IOException {
         int tests = Verbosity.MAX_TESTS + 5;
         // the fewer instructions a test has, the more calls it makes
         List<PointCounts> points = IntStream.rangeClosed(1, tests)
@@ -71,7 +71,7 @@ final class ReadExtraMetricTest extends ReadCommandFixture {
         assertThat(markdown.substring(markdown.indexOf("lookUp"))
                         .lines()
                         .filter(line -> line.matches("(\\| \\d+ ){2}\\| `shop.*")))
-                .containsExactlyElementsOf(IntStream.iterate(tests, calls -> calls > 0, calls -> calls - 1)
+                .containsExactlyElementsOf(IntStream.iterate(tests, calls -> calls > 5, calls -> calls - 1)
                         .mapToObj(calls -> "| " + calls + " | 1 | `shop.CartTest.test" + calls + "` |")
                         .toList());
     }

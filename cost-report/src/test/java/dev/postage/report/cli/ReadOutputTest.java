@@ -91,7 +91,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .startsWith("Broken limits in tests")
                 .contains("CartTest.removes (21)")
                 .endsWith(
-                        "4 scenarios: 4 pass (no limits: 2); 8 tests and listeners in 2 suites: 7 pass (no limits), 1 fail (exit code 3)\n");
+                        "4 scenarios: 4 pass (no limits: 2); 8 tests in 2 suites: 7 pass (no limits), 1 fail (exit code 3)\n");
         assertThat(TerminalReport.render(ReportDocument.read(text("all.json")), false))
                 .isEqualTo(table);
         assertThat(text("all.xml")).contains("tests=\"6\" failures=\"1\" errors=\"0\"", "shop.CartTest.removes");

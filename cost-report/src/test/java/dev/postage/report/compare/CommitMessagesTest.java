@@ -151,7 +151,7 @@ final class CommitMessagesTest {
 
         assertThat(text(report))
                 .contains(
-                        "1 failure; 1 scenario: 1 fail; 2 tests and listeners in 2 suites: 1 pass, 1 notice (accepted)",
+                        "1 failure; 1 scenario: 1 fail; 2 tests in 2 suites: 1 pass, 1 notice (accepted)",
                         "(exit code 1)");
         assertThat(formats(report))
                 .allSatisfy(

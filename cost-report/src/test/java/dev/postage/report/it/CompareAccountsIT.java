@@ -55,8 +55,8 @@ final class CompareAccountsIT {
         shop.build(/* maven= */ true, "<rerunFailingTestsCount>2</rerunFailingTestsCount>");
         test("TillTest", "if (runs++ == 0) throw new AssertionError(); Till.add();");
 
-        assertThat(compareWithRegression().ends(3).out())
-                .containsPattern("TillTest.runs +objects +10.0 +10,000.0")
+        assertThat(compareWithRegression().ends(3).out()).containsPattern("TillTest.runs +objects +10.0 +10,000.0");
+        assertThat(shop.detailsIn("."))
                 .contains("Counted again, because they failed at first or their counts were lost: TillTest.runs.");
         assertThat(FileTree.files(folder.resolve("cache"), "*.result")).isEmpty();
     }

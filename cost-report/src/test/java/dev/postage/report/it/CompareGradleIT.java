@@ -75,8 +75,8 @@ final class CompareGradleIT {
         shop.till("core", MANY);
 
         assertThat(shop.compareIn(".").ends(3).out())
-                .contains(
-                        "Till.add(Till.java:4)", "cannot reach: tool.", "NOT CHECKED: the module core", "exit value 7");
+                .contains("Till.add(Till.java:4)", "NOT CHECKED: the module core", "exit value 7");
+        assertThat(shop.detailsIn(".")).contains("cannot reach: tool.");
     }
 
     @Test
@@ -126,7 +126,8 @@ final class CompareGradleIT {
         shop.test("tool", "slowTest", "SlowTest", "String.class.getDeclaredField(\"value\").setAccessible(true);");
         shop.commit();
 
-        assertThat(shop.compareIn("tool", "--", "test", "slowTest").ends(0).out())
+        shop.compareIn("tool", "--", "test", "slowTest").ends(0);
+        assertThat(shop.detailsIn("tool"))
                 .contains("Tests for Java 11 ran on Java", "2 tests")
                 .doesNotContain("NOT CHECKED");
     }
@@ -151,7 +152,7 @@ final class CompareGradleIT {
                 }
                 """);
         shop.commit();
-        assertThat(shop.compareIn(".").ends(0).out()).contains("1 test or listener (app): 1 pass");
+        assertThat(shop.compareIn(".").ends(0).out()).contains("1 test: 1 pass");
     }
 
     @Test

@@ -74,7 +74,7 @@ final class CompareInTimeIT {
                 .containsSubsequence(
                         "] building the working tree",
                         "] testing the working tree",
-                        "after the tests: 1 test or listener (tests): 1 fail",
+                        "after the tests: 1 test: 1 fail",
                         "core.Till.add(Till.java:4) has changed",
                         "] measuring the benchmarks of main");
 

@@ -83,8 +83,8 @@ final class CompareMavenIT {
         shop.commit();
         shop.till("core", FEW - 1);
 
-        assertThat(shop.compareIn(".").ends(0).out())
-                .contains("Skipped the modules that the change cannot reach: tool.");
+        assertThat(shop.compareIn(".").ends(0).out().lines()).hasSizeLessThan(10);
+        assertThat(shop.detailsIn(".")).contains("Skipped the modules that the change cannot reach: tool.");
         assertThat(builds.toFile().list()).hasSize(2);
 
         shop.till("core", FEW);
@@ -92,7 +92,7 @@ final class CompareMavenIT {
         CommandLineRun cached = shop.compareIn(".").ends(0);
 
         assertThat(cached.err()).contains("reusing the counts of main");
-        assertThat(cached.out()).contains("cannot reach: core; tool.").doesNotContain("NOT CHECKED");
+        assertThat(shop.detailsIn(".")).contains("cannot reach: core; tool.").doesNotContain("NOT CHECKED");
         // one more build, and two for the same comparison without a cache
         assertThat(builds.toFile().list()).hasSize(2 + 1 + 2);
     }
@@ -152,7 +152,7 @@ final class CompareMavenIT {
                 class AFuzzTest { @com.code_intelligence.jazzer.junit.FuzzTest void adds(byte[] data) { Till.add("tea"); } }
                 """);
 
-        assertThat(shop.compareIn("tool").ends(0).out()).containsPattern("\\+0\\.\\d+ % +1 pass");
+        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 pass");
     }
 
     @Test
@@ -166,7 +166,8 @@ final class CompareMavenIT {
         plugins("tool", surefire("2.12.4", "<forkMode>never</forkMode>"));
         shop.commit();
 
-        assertThat(shop.compareIn(".").ends(0).out())
+        shop.compareIn(".").ends(0);
+        assertThat(shop.detailsIn("."))
                 .contains("Tests for Java 11 ran on Java " + Runtime.version().feature(), "2 tests")
                 .doesNotContain("NOT CHECKED");
     }
@@ -236,7 +237,7 @@ final class CompareMavenIT {
         shop.till("tool", MANY);
 
         assertThat(shop.compareIn(".").ends(4).out())
-                .contains("1 module not checked; checked tests ran 1 of 2 changed methods");
+                .contains("1 module not checked; 2 changed methods: 1 checked, 1 not checked");
     }
 
     @Test

@@ -50,7 +50,8 @@ final class CompareRecountIT {
         shop.commit();
         writeTests("", body);
 
-        assertThat(compareWith(11).ends(0).out()).contains("when it ran again: StockTest.counts");
+        compareWith(11).ends(0);
+        assertThat(shop.detailsIn(".")).containsSubsequence("when it ran again:", "StockTest.counts");
         assertThat(compareWith(9_000).ends(3).out())
                 .contains("Stock.rounds(Stock.java:3) has changed, and 1 test that may depend on it")
                 .doesNotContain("FAIL");

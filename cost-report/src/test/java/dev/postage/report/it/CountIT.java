@@ -48,8 +48,7 @@ final class CountIT {
         assertThat(scenario.at("/runs/1/deliveries").asLong()).isEqualTo(100);
         assertThat(run.err())
                 .startsWith("What one message costs, averaged over 100 messages")
-                // the table shortens a long name in its middle; the JSON above has it whole
-                .contains("\ndev.postage.repor...rograms.Messages          ")
+                .containsPattern("\n(dev[.\\w]+\\.)?Messages +[0-9]")
                 .doesNotContain("handled");
     }
 

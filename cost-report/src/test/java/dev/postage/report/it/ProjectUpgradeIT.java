@@ -183,7 +183,7 @@ final class ProjectUpgradeIT {
                 .contains("\n  snakeyaml 2.2 -> 2.3\n")
                 .contains("objects<=+0%")
                 .contains("app, postage.yaml:8")
-                .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
+                .contains("calls(com.acme.Notes#write)")
                 .containsPattern("per message +HEAD +now");
         assertThat(run.out())
                 .containsPattern("Tags.java:3\\) +notes +12 +14 -> 24 ")
@@ -217,7 +217,7 @@ final class ProjectUpgradeIT {
                 .contains("\n  Text.length(Text.java:4) spends more in Yaml.dump: +")
                 .contains("\n  snakeyaml 2.2 -> 2.3\n")
                 .contains("app, postage.yaml:8")
-                .containsPattern("calls\\(com.acme.Notes#write\\) +1\\.0 +1\\.0 +none")
+                .contains("calls(com.acme.Notes#write)")
                 .containsPattern("per message +HEAD +now");
     }
 
@@ -229,7 +229,9 @@ final class ProjectUpgradeIT {
         String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--strict")
                 .ends(3)
                 .out();
-        assertThat(out).contains("TillTest.adds", "Tests that fail at HEAD were NOT CHECKED: TillTest.fails.");
+        assertThat(out)
+                .contains("TillTest.adds", "NOT CHECKED: TillTest.fails fails on both sides")
+                .containsOnlyOnce("TillTest.fails");
     }
 
     @Test

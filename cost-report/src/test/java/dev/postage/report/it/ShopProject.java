@@ -115,6 +115,12 @@ record ShopProject(Path folder) {
         return withCache(cache -> compare(cache, place, arguments));
     }
 
+    /** The details of the latest comparison in one of its folders. */
+    String detailsIn(String place) throws IOException {
+        return run(folder.resolve("cache").toString(), place, "report", "--details")
+                .out();
+    }
+
     /** A command that takes the value of {@code POSTAGE_CACHE}. */
     interface Comparison {
         CommandLineRun run(String cache) throws IOException;

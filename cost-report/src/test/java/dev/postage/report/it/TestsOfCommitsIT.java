@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +79,8 @@ final class TestsOfCommitsIT {
         write("ng/src/test/java/TillTest.java", TEST.formatted("org.testng.annotations.Test(timeOut = 2000)"));
         writeTills(10);
         commit();
-        assertThat(compare().ends(0).out())
+        compare().ends(0);
+        assertThat(new ShopProject(folder).detailsIn("."))
                 .contains(
                         "Timed out only with the agent, and counted again with a longer timeout: jupiter, TillTest",
                         "3 more")
@@ -116,15 +116,13 @@ final class TestsOfCommitsIT {
         write("src/main/java/Till.java", till.formatted(once, "kept = new int[4];"));
         commit();
         write("src/main/java/Till.java", till.formatted(once, "kept = new float[4];"));
-        assertThat(compare().ends(0).out()).contains("when it ran again: TillTest.adds");
+        compare().ends(0);
+        assertThat(new ShopProject(folder).detailsIn(".")).containsSubsequence("when it ran again:", "TillTest.adds");
     }
 
+    /** Runs once. Repeating it without a cache would instrument the JDK in each of some twenty test JVMs. */
     private CommandLineRun compare() throws IOException {
-        CommandLineRun run = new ShopProject(folder)
-                .withCache(cache -> CommandLineRun.of(
-                        folder.resolve("shop"),
-                        Map.of("POSTAGE_CACHE", cache),
-                        console -> console.execute("upgrade", "--base", "HEAD", "--tests")));
+        CommandLineRun run = new ShopProject(folder).postage("upgrade", "--base", "HEAD", "--tests");
         assertThat(run.out().lines()).hasSizeLessThanOrEqualTo(25);
         return run;
     }

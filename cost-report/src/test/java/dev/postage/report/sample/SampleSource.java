@@ -10,6 +10,7 @@ import dev.postage.report.runs.SourceVersion;
 import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +30,7 @@ public final class SampleSource {
             }
             """;
     public static final SourceText FILE =
-            new SourceText("src/main/java/shop/Tariff.java", TEXT.lines().toList());
+            SourceText.of("src/main/java/shop/Tariff.java", TEXT.getBytes(StandardCharsets.UTF_8));
 
     private SampleSource() {}
 

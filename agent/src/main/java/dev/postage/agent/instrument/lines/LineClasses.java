@@ -33,7 +33,8 @@ public final class LineClasses {
             Class.forName(SourceSite.class.getName());
             Class.forName(LineScanner.class.getName());
             Class.forName(LineDigests.class.getName());
-            Class.forName(InlinedLines.class.getName());
+            // this loads the class of its ranges too
+            new InlinedLines("", "", "").sourceLine(1);
             Class.forName(LineSplitter.class.getName());
         }
     }

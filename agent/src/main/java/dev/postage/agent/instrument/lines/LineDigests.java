@@ -18,14 +18,13 @@ public final class LineDigests extends MethodVisitor {
     private static final int PRIME = 0x01000193;
     private static final int DIGEST_BITS = 16;
 
-    private final String file;
     private final InlinedLines inlined;
-    private final Map<Integer, int[]> hashes = new HashMap<>();
+    private final Map<String, int[]> hashes = new HashMap<>();
     private int[] hash = new int[1];
 
-    LineDigests(String file, InlinedLines inlined) {
+    LineDigests(InlinedLines inlined) {
         super(Opcodes.ASM9);
-        this.file = file;
+
         this.inlined = inlined;
     }
 
@@ -40,17 +39,20 @@ public final class LineDigests extends MethodVisitor {
      * @param lineNumber as the class file has it
      */
     SourceSite site(int lineNumber, String callee) {
-        int line = inlined.sourceLine(lineNumber);
-        int whole = hashes.get(line)[0];
+        int whole = hashes.get(place(lineNumber))[0];
         int folded = (whole ^ (whole >>> DIGEST_BITS)) & ((1 << DIGEST_BITS) - 1);
         // the extra bit keeps leading zeros
         String digest = Integer.toHexString(folded | (1 << DIGEST_BITS)).substring(1);
-        return new SourceSite(file, line, digest, callee);
+        return new SourceSite(inlined.sourceFile(lineNumber), inlined.sourceLine(lineNumber), digest, callee);
+    }
+
+    private String place(int lineNumber) {
+        return inlined.sourceFile(lineNumber) + ":" + inlined.sourceLine(lineNumber);
     }
 
     @Override
     public void visitLineNumber(int lineNumber, Label start) {
-        int line = inlined.sourceLine(lineNumber);
+        String line = place(lineNumber);
         if (!hashes.containsKey(line)) {
             hashes.put(line, new int[1]);
         }

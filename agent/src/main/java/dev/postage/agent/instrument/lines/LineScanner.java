@@ -13,7 +13,8 @@ import net.bytebuddy.jar.asm.Opcodes;
 public final class LineScanner extends ClassVisitor {
     private final Map<String, LineDigests> methods = new HashMap<>();
     private String file = "";
-    private InlinedLines inlined = new InlinedLines("");
+    private String className = "";
+    private InlinedLines inlined = new InlinedLines("", "", "");
 
     private LineScanner() {
         super(Opcodes.ASM9);
@@ -35,7 +36,12 @@ public final class LineScanner extends ClassVisitor {
     static String fileOf(byte[] classFile) {
         LineScanner scanner = new LineScanner();
         new ClassReader(classFile).accept(scanner, ClassReader.SKIP_CODE);
-        return scanner.file;
+        return scanner.inlined.ownFile();
+    }
+
+    @Override
+    public void visit(int version, int access, String name, String signature, String superName, String[] interfaces) {
+        className = name;
     }
 
     @Override
@@ -44,9 +50,7 @@ public final class LineScanner extends ClassVisitor {
         if (source != null && source.indexOf('.') > 0) {
             file = source.substring(source.lastIndexOf('/') + 1);
         }
-        if (debug != null) {
-            inlined = new InlinedLines(debug);
-        }
+        inlined = new InlinedLines(className, file, debug == null ? "" : debug);
     }
 
     @Override
@@ -56,7 +60,7 @@ public final class LineScanner extends ClassVisitor {
         if (file.isEmpty() || (access & Opcodes.ACC_BRIDGE) != 0 || name.startsWith("access$")) {
             return null;
         }
-        LineDigests lines = new LineDigests(file, inlined);
+        LineDigests lines = new LineDigests(inlined);
         methods.put(name + descriptor, lines);
         return lines;
     }

@@ -7,10 +7,12 @@ import dev.postage.report.document.format.CodeQualityJson;
 import dev.postage.report.document.format.CostChart;
 import dev.postage.report.document.format.HtmlReport;
 import dev.postage.report.document.format.JUnitXml;
+import dev.postage.report.document.format.LocalPaths;
 import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.files.OutputFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Writes the result of any command to the terminal, to the job summary of a build server, and to the files that the user asked
@@ -184,8 +187,9 @@ public final class DocumentWriter {
         writeFiles(document, parts, needsMarkdown ? MarkdownReport.render(document) : "");
     }
 
-    private void writeFiles(ReportDocument document, Map<String, ReportDocument> parts, String markdown)
+    private void writeFiles(ReportDocument document, Map<String, ReportDocument> parts, String comment)
             throws IOException {
+        String markdown = LocalPaths.removeFrom(comment, localFolders());
         new JobSummary(console).add(markdown);
         for (Format format : files.keySet()) {
             if (format == Format.JSON && !isOnStandardOutput(format)) {
@@ -204,6 +208,17 @@ public final class DocumentWriter {
             };
             write(format, text);
         }
+    }
+
+    private List<String> localFolders() {
+        Stream<String> ofJvm =
+                Stream.of("user.home", "java.io.tmpdir", "java.home").map(System::getProperty);
+        Stream<String> ofJob = Stream.of("TMPDIR", "POSTAGE_CACHE", "GITHUB_WORKSPACE", "CI_PROJECT_DIR", "WORKSPACE")
+                .flatMap(name -> Stream.ofNullable(console.environment().get(name)));
+        return Stream.of(Stream.of(console.directory().toString()), ofJvm, ofJob)
+                .flatMap(folders -> folders)
+                .filter(folder -> new File(folder).isAbsolute())
+                .toList();
     }
 
     private void write(Format format, String text) throws IOException {

@@ -59,7 +59,7 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
                         noAdvice,
                         (type, file) -> sources.onlyText(type, file)
                                 .map(text -> SourceVersion.of(text.digest()))
-                                .orElse(SourceVersion.unknown(file + " is generated, or is in several modules.")))
+                                .orElse(SourceVersion.unknown(file + " was not found, or is in several modules.")))
                 .in(counted.suite());
         if (lines.costliest().isEmpty()) {
             throw new LaunchException("the tests ran no lines of the main code that Postage can count."

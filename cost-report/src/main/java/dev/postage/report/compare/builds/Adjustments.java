@@ -29,15 +29,20 @@ public record Adjustments(
         List<String> notes = new ArrayList<>();
         if (!newerJava.isEmpty()) {
             notes.add(bothRanOn(newerJava));
-        } else if (!oldJava.isEmpty()) {
-            notes.add("Tests for Java " + PlainText.enumerated(oldJava) + " ran on Java "
-                    + Runtime.version().feature() + ", because the agent needs Java 17 or newer.");
         }
         if (!onOtherJdks.isEmpty()) {
             notes.add("NOT CHECKED, because a module is counted on one JDK only: " + String.join(", ", onOtherJdks)
                     + ".");
         }
         return notes;
+    }
+
+    /** Says that tests ran on another Java than they ask for, unless the {@link #notes} do. */
+    public Optional<String> replacedJava() {
+        return oldJava.isEmpty() || !newerJava.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Tests for Java " + PlainText.enumerated(oldJava) + " ran on Java "
+                        + Runtime.version().feature() + ", because the agent needs Java 17 or newer.");
     }
 
     /** The note for a change of JDK, with the versions of Java that were used. */

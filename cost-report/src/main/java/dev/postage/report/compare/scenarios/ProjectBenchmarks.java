@@ -124,7 +124,7 @@ public record ProjectBenchmarks(
             findings.notes().addAll(benchmarks.notes());
         }
         if (reached < all) {
-            findings.notes()
+            findings.background()
                     .add(module.label("benchmarks") + ": skipped " + (all - reached) + " of " + all
                             + ", which the change cannot reach.");
         }

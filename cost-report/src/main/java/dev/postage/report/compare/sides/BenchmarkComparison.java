@@ -2,6 +2,7 @@ package dev.postage.report.compare.sides;
 
 import dev.postage.report.compare.methods.ScenarioMethods;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -24,6 +25,8 @@ import java.util.Optional;
  * @param notes receives a sentence for each case that was not checked
  */
 public record BenchmarkComparison(SideMeter meter, Side before, Side after, List<String> notes) {
+    private static final int MAX_NAMED = 3;
+
     /**
      * Measures both sides, and ends with the later one. A case that is broken or spins on both sides only gets a note.
      *
@@ -33,7 +36,8 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
     public List<ScenarioResult> results(
             List<ScopedLimit> limits, List<String> packages, Optional<ScenarioMethods> table, Rounds rounds)
             throws LaunchException, IOException, InterruptedException {
-        Side countable = after.where(this::isCountable);
+        Side countable = after.where(benchmark -> !isGroup(benchmark));
+        noteGroups();
         List<String> names = countable.selection().names();
         Side shared = before.where(old -> names.contains(old.name()));
         ScenarioPlan any = after.cases().get(0).plan();
@@ -57,12 +61,20 @@ public record BenchmarkComparison(SideMeter meter, Side before, Side after, List
         return results;
     }
 
-    private boolean isCountable(ConfiguredScenario benchmark) {
-        boolean isGroup = BenchmarkCase.obstacle(benchmark.plan()).isPresent();
-        if (isGroup) {
-            notes.add(benchmark.name() + " was not checked: a @Group of threads cannot be counted.");
+    private static boolean isGroup(ConfiguredScenario benchmark) {
+        return BenchmarkCase.obstacle(benchmark.plan()).isPresent();
+    }
+
+    private void noteGroups() {
+        List<String> groups = after.cases().stream()
+                .filter(BenchmarkComparison::isGroup)
+                .map(benchmark -> benchmark.name().replaceFirst("\\[.*", ""))
+                .distinct()
+                .toList();
+        if (!groups.isEmpty()) {
+            notes.add("NOT CHECKED, because a @Group of threads cannot be counted: "
+                    + PlainText.abridged(groups, "; ", MAX_NAMED, "benchmark") + ".");
         }
-        return !isGroup;
     }
 
     /** What follows the benchmark's name. */

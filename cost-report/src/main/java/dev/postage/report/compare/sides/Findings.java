@@ -1,6 +1,7 @@
 package dev.postage.report.compare.sides;
 
 import dev.postage.report.document.Account;
+import dev.postage.report.document.MeasuredPlaces;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.PlainText;
@@ -29,6 +30,7 @@ public final class Findings {
     private final Map<String, ReportDocument> reports = new LinkedHashMap<>();
     private final Map<String, List<ScenarioResult>> unexplained = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
+    private final List<String> background = new ArrayList<>();
     private final Set<String> uncheckedModules = new TreeSet<>();
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
@@ -85,6 +87,11 @@ public final class Findings {
     /** Sentences for the report, to which callers add. */
     public List<String> notes() {
         return notes;
+    }
+
+    /** Sentences that ask nothing of the reader, and so are among the details. Callers add to them. */
+    public List<String> background() {
+        return background;
     }
 
     /** The modules whose tests were not all counted on both sides, to which callers add. */
@@ -154,12 +161,13 @@ public final class Findings {
 
     /** The report on everything so far; there must be at least one. */
     public ReportDocument report() {
-        List<String> all = Stream.concat(differences.notes().stream(), notes.stream())
+        List<String> all = Stream.of(differences.notes(), notes, background)
+                .flatMap(List::stream)
                 .distinct()
                 .toList();
-        return settlement.apply(new Account(merged())
+        return settlement.apply(MeasuredPlaces.applyTo(new Account(merged())
                 .lacking(List.copyOf(uncheckedModules))
-                .of(new Upgrade(differences.jars(), all, differences.changedMethods(), overBudget)));
+                .of(new Upgrade(differences.jars(), all, differences.changedMethods(), overBudget, background))));
     }
 
     private static ReportDocument of(List<ScenarioResult> results) {

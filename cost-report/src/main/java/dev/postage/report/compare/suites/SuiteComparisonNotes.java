@@ -1,6 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,31 +21,20 @@ public record SuiteComparisonNotes(
     private static final int MAX_NAMED = 3;
     private static final int MAX_MESSAGE = 200;
 
-    /** The most important sentence comes first. */
-    public List<String> sentences() {
+    /** What the reader should act on, starting with the most important. */
+    public List<String> warnings() {
         Set<String> modulesBefore = before.baselines().keySet();
         Set<String> modulesNow = now.suites().keySet();
-        List<ReportedTest> cutShort = Stream.concat(
-                        except(now.unfinished(), now.failing()), except(before.unfinished(), before.failing()))
-                .toList();
+        List<ReportedTest> cutShort = cutShort();
         return Stream.of(
                         troubles(),
-                        firstFailure(),
+                        failingOnBothSides(),
                         tests(
                                         "Failed with the agent but passed without it, so the full cost was NOT CHECKED",
                                         cutShort.stream())
                                 .map(sentence -> sentence + reason(cutShort.get(0))),
-                        troubleshooting(),
-                        tests(
-                                "Timed out only with the agent, and counted again with a longer timeout",
-                                except(now.recounted(), cutShort)
-                                        .filter(now.outcomes().timedOut()::contains)),
-                        tests(
-                                "Counted again, because they failed at first or their counts were lost",
-                                Stream.concat(Stream.of(now), countedBase.stream())
-                                        .flatMap(side -> except(
-                                                side.recounted(),
-                                                side.outcomes().timedOut()))),
+                        needsTroubleshooting() ? troubleshooting() : Optional.<String>empty(),
+                        notChecked(except(before.failing(), now.failing()).toList(), " at " + base + "."),
                         modules(
                                 "Not compared, because no tests ran at " + base + " in",
                                 except(modulesNow, modulesBefore)
@@ -52,11 +42,41 @@ public record SuiteComparisonNotes(
                         modules(
                                 "No tests run any more in",
                                 except(modulesBefore, modulesNow)
-                                        .filter(module -> !now.troubles().containsKey(module))),
-                        tests("Tests that fail at " + base + " were NOT CHECKED", before.failing().stream()),
+                                        .filter(module -> !now.troubles().containsKey(module))))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** What Postage did on the way to its result. */
+    public List<String> background() {
+        return Stream.of(
+                        needsTroubleshooting() ? Optional.<String>empty() : troubleshooting(),
+                        tests(
+                                "Timed out only with the agent, and counted again with a longer timeout",
+                                except(now.recounted(), cutShort())
+                                        .filter(now.outcomes().timedOut()::contains)),
+                        tests(
+                                "Counted again, because they failed at first or their counts were lost",
+                                Stream.concat(Stream.of(now), countedBase.stream())
+                                        .flatMap(side -> except(
+                                                side.recounted(),
+                                                side.outcomes().timedOut()))),
                         modules("Skipped the modules that the change cannot reach:", now.build().unreached().stream()))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private List<ReportedTest> cutShort() {
+        return Stream.concat(except(now.unfinished(), now.failing()), except(before.unfinished(), before.failing()))
+                .toList();
+    }
+
+    /** Tests that fail on both sides have a hint of their own. */
+    private boolean needsTroubleshooting() {
+        return !now.troubles().isEmpty()
+                || !before.troubles().isEmpty()
+                || !cutShort().isEmpty()
+                || !before.failing().containsAll(now.failing());
     }
 
     public static Optional<String> outsideTheBuild(List<String> folders) {
@@ -78,11 +98,21 @@ public record SuiteComparisonNotes(
     }
 
     /** A test that fails on both sides may pass in the user's own folder. */
-    private Optional<String> firstFailure() {
-        return now.failing().stream()
-                .filter(before.failing()::contains)
+    private Optional<String> failingOnBothSides() {
+        List<ReportedTest> failing =
+                now.failing().stream().filter(before.failing()::contains).toList();
+        return notChecked(failing, " on both sides. If a file that Git ignores is missing, add --include.")
+                .map(sentence -> sentence + " The error is: " + message(failing.get(0)));
+    }
+
+    private static Optional<String> notChecked(List<ReportedTest> failing, String where) {
+        return failing.stream()
                 .findFirst()
-                .map(test -> test.label() + " fails on both sides: " + message(test) + ".");
+                .map(test -> "NOT CHECKED: " + ShortNames.withoutPackage(test.label())
+                        + (failing.size() == 1
+                                ? " fails"
+                                : " and " + PlainText.counted(failing.size() - 1, "more test") + " fail")
+                        + where);
     }
 
     private String reason(ReportedTest test) {

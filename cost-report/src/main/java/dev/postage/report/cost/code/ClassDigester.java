@@ -1,5 +1,6 @@
 package dev.postage.report.cost.code;
 
+import dev.postage.agent.library.InlinedLines;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ final class ClassDigester extends ClassVisitor {
     private final List<Digest> fields = new ArrayList<>();
     private final List<MethodDigester> methods = new ArrayList<>();
     private String className = "";
-    private String sourceFile = "";
+    private InlinedLines source = new InlinedLines("", "", "");
 
     private ClassDigester() {
         super(Opcodes.ASM9);
@@ -39,11 +40,11 @@ final class ClassDigester extends ClassVisitor {
 
     private List<MethodCode> result(boolean ofTests) {
         List<MethodCode> all = new ArrayList<>();
-        methods.forEach(method -> all.add(method.result(sourceFile, ofTests)));
+        methods.forEach(method -> all.add(method.result(source, ofTests)));
         // moving a field is no change
         new TreeSet<>(fields.stream().map(Digest::hex).toList()).forEach(declaration::text);
         MethodKey key = new MethodKey(className, MethodCode.DECLARATION, "");
-        all.add(MethodCode.withoutCode(key, sourceFile, ofTests, declaration));
+        all.add(MethodCode.withoutCode(key, source.ownFile(), ofTests, declaration));
         return all;
     }
 
@@ -54,8 +55,8 @@ final class ClassDigester extends ClassVisitor {
     }
 
     @Override
-    public void visitSource(String source, String debug) {
-        sourceFile = source == null ? "" : source;
+    public void visitSource(String file, String debug) {
+        source = new InlinedLines(className.replace('.', '/'), file == null ? "" : file, debug == null ? "" : debug);
     }
 
     @Override

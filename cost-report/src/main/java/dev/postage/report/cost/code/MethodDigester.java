@@ -1,5 +1,6 @@
 package dev.postage.report.cost.code;
 
+import dev.postage.agent.library.InlinedLines;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,14 +54,16 @@ final class MethodDigester extends MethodVisitor {
     }
 
     /** To be called once, after the method has been visited. */
-    MethodCode result(String sourceFile, boolean ofTests) {
+    MethodCode result(InlinedLines source, boolean ofTests) {
         targets.forEach(target -> whole.add(positions.getOrDefault(target, -1)));
         List<MethodCode.SourceLine> digested = new ArrayList<>();
-        lines.forEach((number, each) -> digested.add(
-                new MethodCode.SourceLine(number, each.digest().token().intern(), compact(each.calls()))));
+        lines.forEach((number, each) -> digested.add(new MethodCode.SourceLine(
+                source.sourceFile(number).equals(source.ownFile()) ? source.sourceLine(number) : 0,
+                each.digest().token().intern(),
+                compact(each.calls()))));
         return new MethodCode(
                 key,
-                sourceFile,
+                source.ownFile(),
                 ofTests,
                 whole.hex().intern(),
                 List.copyOf(digested),

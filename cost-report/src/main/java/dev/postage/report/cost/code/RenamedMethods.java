@@ -1,5 +1,6 @@
 package dev.postage.report.cost.code;
 
+import dev.postage.agent.library.InlinedLines;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.Collection;
@@ -146,7 +147,7 @@ final class RenamedMethods {
         MethodDigester digester =
                 new MethodDigester(new MethodKey(body.className(), copy.name, copy.desc), copy.access);
         copy.accept(digester);
-        return digester.result("", false);
+        return digester.result(new InlinedLines("", "", ""), false);
     }
 
     private boolean hasSavedBody(MethodCode method) {

@@ -1,6 +1,7 @@
 package dev.postage.report.cost.lines;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.SourceNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.Optional;
  *
  * @param className binary name with dots
  * @param method as the class file names it; for a lambda, the method that contains it
- * @param file the name of the source file, without a folder
+ * @param file the name of the source file; with the folders of its package only if that is not the package of the class
  * @param line from 1; 0, with an empty file, if the class has no line numbers
  * @param description what in the line costs most, such as {@code calls String.matches}; empty for its own instructions
  * @param counts a total over the messages of the steady cost
@@ -44,7 +45,15 @@ public record LineCost(
 
     /** The line as a stack trace names it, which IDEs turn into a link: {@code Tariff.fee(Tariff.java:42)}. */
     public String position() {
-        return methodName() + (file.isEmpty() ? "" : "(" + file + ":" + line + ")");
+        if (file.isEmpty()) {
+            return methodName();
+        }
+        return (SourceNames.isAnonymous(className) ? method : methodName()) + "(" + file + ":" + line + ")";
+    }
+
+    /** Identifies its class and file. Kotlin may compile a class from several files. */
+    public String source() {
+        return className + " " + file;
     }
 
     String methodName() {

@@ -84,7 +84,7 @@ final class HtmlListings {
                 .in("table");
         return title.then(missing)
                 .then(table.inBlock("div role=\"region\" tabindex=\"0\"" + Html.attribute("aria-label", method.name())))
-                .inBlock("figure");
+                .inBlock("figure" + Html.attribute("id", method.id()));
     }
 
     private static Html row(Listing method, Row row) {

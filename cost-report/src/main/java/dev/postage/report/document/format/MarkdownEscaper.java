@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** Escapes text so that GitHub shows it literally, in a table cell as well as in a sentence. */
 final class MarkdownEscaper {
-    private static final int MAX_CODE_WIDTH = 160;
+    private static final int MAX_CODE_WIDTH = 400;
 
     /** Text that is safe between backticks anywhere: no backtick, pipe or backslash, and no blank at either end. */
     private static final Pattern SAFE_CODE =
@@ -15,7 +15,7 @@ final class MarkdownEscaper {
 
     private MarkdownEscaper() {}
 
-    /** A name in a monospaced font. A long name loses its middle. */
+    /** A name in a monospaced font. A text of several lines' length loses words in its middle. */
     static String code(String name) {
         String shown = PlainText.shortened(PlainText.printable(name), MAX_CODE_WIDTH);
         if (shown.isEmpty()) {

@@ -19,8 +19,14 @@ public final class MarkdownReport {
     /** The size limit in bytes of UTF-8. GitHub allows 65,536 characters in a comment and 1 MiB in a job summary. */
     public static final int MOST_BYTES = 65_000;
 
-    /** Room for the heading, for the exit code and for the line that names the omitted sections. */
-    private static final int RESERVED_BYTES = 1_500;
+    /** The size that a comment aims at, in bytes, for a harmless change. */
+    private static final int HARMLESS_BYTES = 2_000;
+
+    /** The same for each cause of a failure, and for any other comparison of two sides. */
+    private static final int BYTES_PER_CAUSE = 6_000;
+
+    /** Room for the exit code, and for the line that names the omitted sections. */
+    private static final int RESERVED_BYTES = 400;
 
     /** From the one that omits nothing to the one that shows only the first entry of each list. */
     private static final List<MarkdownWriter> WRITERS = List.of(
@@ -33,28 +39,35 @@ public final class MarkdownReport {
     private MarkdownReport() {}
 
     /**
-     * Renders the report. If it would exceed {@link #MOST_BYTES}, long tables and lists are cut until the sections outside the folds fit. Sections that still do not
-     * fit are omitted, and the last line names them.
+     * Renders the report. Long tables and lists are cut until the sections outside the folds fit the size that the
+     * result calls for. Folds that do not fit are omitted, and the last line names them.
      */
     public static String render(ReportDocument report) {
-        Page page = ReportSections.page(report, scenario -> List.of());
-        List<Section> open = shown(page).stream()
-                .filter(section -> section.prominence().inMarkdown() == Display.OPEN)
-                .toList();
-        if (fits(shown(page), WRITERS.get(0))) {
-            return write(page, WRITERS.get(0));
-        }
-        return write(
-                page,
-                WRITERS.stream()
-                        .skip(1)
-                        .filter(writer -> fits(open, writer))
-                        .findFirst()
-                        .orElse(WRITERS.get(WRITERS.size() - 1)));
+        Page page = ReportSections.forComment(report);
+        boolean harmless = ReportSections.isHarmless(report);
+        List<Section> open = shown(page, Display.OPEN);
+        List<Section> folded = harmless ? List.of() : shown(page, Display.FOLDED);
+        int size = harmless ? HARMLESS_BYTES : size(report);
+        List<String> omitted = new ArrayList<>();
+        String heading = "### " + sign(page.tone()) + " Postage, " + page.summary() + "\n";
+        int used = RESERVED_BYTES + bytes(heading);
+        String start = write(open, writerFor(open, size - used), MOST_BYTES - used, omitted);
+        int left = size - used - bytes(start);
+        String details =
+                write(folded, fits(folded, WRITERS.get(0), left) ? WRITERS.get(0) : WRITERS.get(1), left, omitted);
+        return heading
+                + start
+                + (details.isEmpty() ? "" : "\n" + MarkdownWriter.fold("Details", details.substring(1)))
+                + footer(page, omitted);
     }
 
-    private static boolean fits(List<Section> sections, MarkdownWriter writer) {
-        long left = MOST_BYTES - RESERVED_BYTES;
+    private static int size(ReportDocument report) {
+        long causes = Math.max(ReportSections.failures(report), report.upgrade().isPresent() ? 1 : 0);
+        return (int) (causes == 0 ? MOST_BYTES : Math.min(MOST_BYTES, causes * BYTES_PER_CAUSE));
+    }
+
+    private static boolean fits(List<Section> sections, MarkdownWriter writer, long room) {
+        long left = room;
         for (int i = 0; i < sections.size() && left >= 0; i++) {
             left -= 1 + bytes(writer.section(sections.get(i)));
         }
@@ -66,7 +79,7 @@ public final class MarkdownReport {
         Table table = HistorySection.table(Text.code(library), releases);
         return WRITERS.stream()
                         .map(writer -> writer.block(table))
-                        .filter(text -> bytes(text) <= MOST_BYTES - RESERVED_BYTES)
+                        .filter(text -> bytes(text) <= MOST_BYTES - 4 * RESERVED_BYTES)
                         .findFirst()
                         .orElse("")
                 + HistorySection.otherMetrics(releases)
@@ -74,35 +87,42 @@ public final class MarkdownReport {
                         .orElse("");
     }
 
-    private static String write(Page page, MarkdownWriter writer) {
-        StringBuilder out = new StringBuilder("### " + sign(page.tone()) + " Postage, " + page.summary() + "\n");
-        List<String> omitted = new ArrayList<>();
-        StringBuilder details = new StringBuilder();
-        int left = MOST_BYTES - RESERVED_BYTES;
-        for (Section section : shown(page)) {
+    private static MarkdownWriter writerFor(List<Section> sections, int room) {
+        return WRITERS.stream()
+                .filter(writer -> fits(sections, writer, room))
+                .findFirst()
+                .orElse(WRITERS.get(WRITERS.size() - 1));
+    }
+
+    /** Writes the sections that fit into so many bytes, and adds the titles of the others to a list. */
+    private static String write(List<Section> sections, MarkdownWriter writer, int room, List<String> omitted) {
+        StringBuilder out = new StringBuilder();
+        int left = room;
+        for (Section section : sections) {
             String text = "\n" + writer.section(section);
             if (bytes(text) <= left) {
                 left -= bytes(text);
-                (section.prominence().inMarkdown() == Display.FOLDED ? details : out).append(text);
+                out.append(text);
             } else {
                 omitted.add(MarkdownEscaper.text(section.title().plain()));
             }
         }
-        if (!details.isEmpty()) {
-            out.append('\n').append(MarkdownWriter.fold("Details", details.substring(1)));
-        }
-        out.append("\n<sub>Exit code ").append(page.exitCode()).append("</sub>\n");
-        if (!omitted.isEmpty()) {
-            out.append("\nOmitted to fit GitHub's size limit: ")
-                    .append(PlainText.shortened(String.join("; ", omitted), RESERVED_BYTES / 8))
-                    .append(". The command's --verbose output and JSON have everything.\n");
-        }
         return out.toString();
     }
 
-    private static List<Section> shown(Page page) {
+    private static String footer(Page page, List<String> omitted) {
+        String titles = PlainText.abridged(omitted, "; ", 2, "section");
+        String rest = omitted.isEmpty()
+                ? ""
+                : ". Left out for brevity: "
+                        + (bytes(titles) < RESERVED_BYTES / 2 ? titles : PlainText.counted(omitted.size(), "section"))
+                        + ". The HTML page and --verbose have everything.";
+        return "\n<sub>Exit code " + page.exitCode() + rest + "</sub>\n";
+    }
+
+    private static List<Section> shown(Page page, Display display) {
         return page.sections().stream()
-                .filter(section -> section.prominence().inMarkdown() != Display.HIDDEN)
+                .filter(section -> section.prominence().inMarkdown() == display)
                 .toList();
     }
 

@@ -6,14 +6,15 @@ import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.text.LineBreaks;
-import dev.postage.report.document.text.MethodNames;
-import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,9 @@ record Screen(int rows, int parts, Detail detail) {
     /** Omits nothing from a report that fits, and saves rendering all of one that doesn't. */
     static final Screen LARGEST = new Screen(MOST_LINES, MOST_LINES, Detail.WHOLE);
 
+    /** The line that names the base comes on top of these. */
+    private static final int LINES_OF_HARMLESS_CHANGE = 9;
+
     private static final int LINES_OF_FAILURE = 25;
     private static final int LINES_PER_FURTHER_FAILURE = 12;
     private static final int LINES_OF_ENDING = 11;
@@ -49,7 +53,7 @@ record Screen(int rows, int parts, Detail detail) {
     enum Detail {
         /** What is too wide continues on the next line. */
         WHOLE,
-        /** Long names and the texts in tables are shortened. */
+        /** Long names lose their package. */
         ALL,
         /** No explanations. */
         FACTS,
@@ -59,7 +63,7 @@ record Screen(int rows, int parts, Detail detail) {
         NO_LISTS,
         /** Only the worst limits. */
         FEW_LIMITS,
-        /** Short names, and sentences of two lines at most. */
+        /** Short names, also in sentences. */
         TERSE
     }
 
@@ -75,6 +79,15 @@ record Screen(int rows, int parts, Detail detail) {
         // a list may have an entry for each failure
         List<Screen> screens = lessDetail((int) Math.max(USUAL_ROWS, Math.min(failures, LINES_OF_FAILURE)));
         return fit(lines, screens, body, ending);
+    }
+
+    /** Renders the answer to a harmless change in a few lines; empty if its notes need more. */
+    static Optional<String> fitHarmless(Function<Screen, String> report) {
+        return IntStream.iterate(USUAL_ROWS, rows -> rows >= FEWEST_METHODS, rows -> rows - 1)
+                .mapToObj(rows -> report.apply(new Screen(rows, MOST_LINES, Detail.ALL)))
+                .flatMap(text -> Stream.of(text, text.replace("\n\n", "\n")))
+                .filter(text -> text.lines().count() <= LINES_OF_HARMLESS_CHANGE)
+                .findFirst();
     }
 
     /** The same for a passing report that is too long, whose tables lose their ends first. */
@@ -132,16 +145,14 @@ record Screen(int rows, int parts, Detail detail) {
         return all.stream()
                 .flatMap(section -> rows > 2 || section.prominence() != Prominence.LEAD
                         ? Stream.of(section)
-                        : firstChangedMethods(section))
+                        : changedMethods(section))
                 .toList();
     }
 
     /** Every comparison shows what the methods that matter most cost, however little room there is. */
-    private static Stream<Section> firstChangedMethods(Section section) {
+    private static Stream<Section> changedMethods(Section section) {
         return section.content().stream()
-                .flatMap(block -> block instanceof Table table && table.noun().equals(Content.CHANGED_METHOD)
-                        ? Stream.of(table.firstRows(Math.min(table.rows().size(), FEWEST_METHODS)))
-                        : Stream.empty())
+                .filter(block -> block instanceof Table table && table.noun().equals(Content.CHANGED_METHOD))
                 .map(table -> new Content()
                         .add(table)
                         .toUntitledSection(section.title().plain(), Prominence.LEAD));
@@ -178,7 +189,10 @@ record Screen(int rows, int parts, Detail detail) {
     int shown(int entries, String noun) {
         int limits = detail.compareTo(Detail.FEW_LIMITS) >= 0 ? FEWEST_LIMITS : rows > 1 ? USUAL_LIMITS : USUAL_ROWS;
         int most = noun.equals(Content.BROKEN_LIMIT) ? Math.max(rows, limits) : rows;
-        return entries - 1 <= most || Content.isCutToSize(noun) ? entries : most;
+        if (noun.equals(Content.CHANGED_METHOD) && !equals(UNLIMITED)) {
+            most = Math.max(FEWEST_METHODS, Math.min(rows, USUAL_ROWS));
+        }
+        return entries - 1 <= most || noun.equals(Content.SOURCE_LINE) ? entries : most;
     }
 
     /** The same for the rows of a main table, which stays whole until whole scenarios or causes are left out. */
@@ -190,12 +204,6 @@ record Screen(int rows, int parts, Detail detail) {
     List<String> wrap(String text, int indent) {
         int room = LineBreaks.COLUMNS - indent;
         int longest = detail == Detail.TERSE ? SHORT_NAME_WIDTH : room - LineBreaks.HANGING_INDENT.length();
-        List<String> lines =
-                LineBreaks.wrap(text, room, word -> detail == Detail.WHOLE ? word : MethodNames.fitted(word, longest));
-        if (detail == Detail.TERSE && lines.size() > 2) {
-            String rest = lines.stream().skip(1).map(String::strip).collect(Collectors.joining(" "));
-            return List.of(lines.get(0), PlainText.shortened(LineBreaks.HANGING_INDENT + rest, room));
-        }
-        return lines;
+        return LineBreaks.wrap(text, room, word -> detail == Detail.WHOLE ? word : ShortNames.fitted(word, longest));
     }
 }

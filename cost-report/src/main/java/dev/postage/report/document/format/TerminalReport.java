@@ -17,6 +17,7 @@ import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.verdict.BaselineUpdate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -109,6 +110,17 @@ public final class TerminalReport {
                 .text();
         if (verbosity.verbose() || verbosity.allTests()) {
             return whole.apply(Screen.UNLIMITED, decisions);
+        }
+        if (ReportSections.isHarmless(report)) {
+            Optional<String> brief = Screen.fitHarmless(screen -> {
+                TerminalWriter writer =
+                        new TerminalWriter(coloured, screen).write(sections).write(decisions);
+                return writer.write(ending(page, writer.isComplete() ? List.of() : List.of(hint)))
+                        .text();
+            });
+            if (brief.isPresent()) {
+                return brief.get();
+            }
         }
         Function<Screen, String> body = screen -> new TerminalWriter(coloured, screen)
                 .write(screen.sections(sections))

@@ -21,6 +21,7 @@ public final class TerminalWriter {
     private final Set<Block> explained = new HashSet<>();
     private final boolean coloured;
     private final Screen screen;
+    private boolean complete = true;
 
     /** Creates a writer that uses ANSI colours or not; the text is the same either way. */
     public TerminalWriter(boolean coloured) {
@@ -57,6 +58,11 @@ public final class TerminalWriter {
         return out.toString();
     }
 
+    /** Whether no list or table has been cut so far. */
+    boolean isComplete() {
+        return complete;
+    }
+
     private void blocks(List<Block> blocks, String indent) {
         for (Block block : screen.blocks(blocks)) {
             if (block instanceof Block.Paragraph paragraph) {
@@ -64,7 +70,7 @@ public final class TerminalWriter {
             } else if (block instanceof Block.Explanation explanation && explained.add(block)) {
                 sentence(explanation.text(), indent);
             } else if (block instanceof Block.Items list) {
-                items(list.noun(), list.items().stream().distinct().toList(), indent);
+                items(list.noun(), list.items(), indent);
             } else if (block instanceof Block.Verbatim verbatim) {
                 int shown = screen.shown(verbatim.lines().size(), "line");
                 verbatim.lines().subList(0, shown).forEach(this::line);
@@ -105,7 +111,9 @@ public final class TerminalWriter {
         new TextTable(
                         (table.isRuled() ? table.worstRows(shown) : table.firstRows(shown)).withoutEmptyColumns(),
                         LineBreaks.COLUMNS - indent.length(),
-                        screen.detail() != Screen.Detail.WHOLE || Content.isCutToSize(table.noun()),
+                        screen.detail() != Screen.Detail.WHOLE
+                                || List.of(Content.SOURCE_LINE, Content.CHANGED_METHOD)
+                                        .contains(table.noun()),
                         this::paint)
                 .lines()
                 .forEach(row -> line(indent + row));
@@ -114,6 +122,7 @@ public final class TerminalWriter {
 
     private void omitted(int entries, String noun, String indent) {
         if (entries > 0) {
+            complete = false;
             sentence(Text.of(Content.andMore(entries, noun)).in(Tone.FAINT), indent);
         }
     }

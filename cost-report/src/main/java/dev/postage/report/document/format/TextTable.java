@@ -5,21 +5,27 @@ import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.LineBreaks;
-import dev.postage.report.document.text.MethodNames;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
+import dev.postage.report.runs.ServiceRow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lays out a table in a monospaced font, making each column as wide as its widest cell. */
 final class TextTable {
     private static final int GAP = 2;
-    private static final int MAX_NAME_WIDTH = 40;
-    private static final int NAME_WIDTH_STEP = 10;
+    private static final int MAX_ALIGNED_WIDTH = 44;
     private static final int MIN_TEXT_WIDTH = 12;
 
     /** An empty row stands for a rule. */
@@ -28,26 +34,20 @@ final class TextTable {
     private final int[] widths;
     private final int[] minWidths;
     private final Function<Text, String> paint;
-    private final int nameWidth;
+
     private final int room;
-    private final boolean shortens;
+
     private final boolean stacks;
     private int gap = GAP;
 
     /**
      * @param room the width in columns; a row that is still too wide after narrowing its texts continues on the next line
-     * @param shortens whether texts may be shortened to their columns; numbers never are
+     * @param shortens whether any text may lose its package and file; otherwise only long names do
      * @param paint makes a text printable and adds its colour
      */
     TextTable(Table table, int room, boolean shortens, Function<Text, String> paint) {
         this.room = room;
-        this.shortens = shortens;
         this.paint = paint;
-        List<String> names = names(table);
-        nameWidth = IntStream.iterate(MAX_NAME_WIDTH, width -> width + NAME_WIDTH_STEP)
-                .filter(width -> keepsApart(names, width))
-                .findFirst()
-                .orElseThrow();
         widths = new int[table.columns()];
         minWidths = new int[widths.length];
         Arrays.fill(minWidths, shortens ? MIN_TEXT_WIDTH : TextRow.MIN_WRAPPED_WIDTH);
@@ -56,52 +56,99 @@ final class TextTable {
         if (table.isRuled()) {
             rows.add(List.of());
         }
-        table.rows().forEach(row -> add(withNotes(row)));
-        if (!names.isEmpty() && width(0, widths.length) > room) {
-            keepApart(names);
+        table.rows().forEach(row -> rows.add(withNotes(row)));
+        measure();
+        if (excess() > 0 && widths[0] > TextRow.MIN_WRAPPED_WIDTH) {
+            nameServicesOnce();
         }
-        if (shortens) {
-            narrow();
-        }
-        stacks = width(0, widths.length) > room && rows.stream().anyMatch(TextTable::endsWithClauses);
+        shorten(ShortNames::withoutPackage, shortens, column -> 0);
+        shorten(ShortNames::withoutFile, shortens, column -> widths[column] - excess());
+        stacks = excess() > 0 && rows.stream().anyMatch(TextTable::endsWithClauses);
         if (stacks) {
             widths[widths.length - 1] = 0;
         }
-        narrow();
-        int excess = width(0, widths.length) - room;
         // crowded columns are easier to read than rows of two lines
-        gap = excess > 0 && excess < widths.length ? 1 : GAP;
+        gap = excess() > 0 && excess() < widths.length ? 1 : GAP;
+        int first = widths.length == 0 ? 0 : widths[0];
+        narrow();
+        gap = excess() > 0 && excess() < widths.length ? 1 : gap;
+        if (excess() > 0 && first <= MAX_ALIGNED_WIDTH) {
+            // every row wraps anyway, so nothing is gained by pushing some of them out of line
+            widths[0] = first;
+        }
     }
 
-    private static List<String> names(Table table) {
-        return table.rows().stream()
-                .flatMap(row -> row.cells().stream())
-                .filter(cell -> cell.kind() == Cell.Kind.NAME)
-                .map(cell -> PlainText.printable(cell.text().plain()))
-                .distinct()
+    private int excess() {
+        return width(0, widths.length) - room;
+    }
+
+    /** Puts the rows whose names start with the same word below that word. */
+    private void nameServicesOnce() {
+        List<String> prefixes = rows.stream()
+                .map(row -> !row.isEmpty() && row.get(0).kind() == Cell.Kind.NAME
+                        ? ShortNames.prefix(shown(row.get(0)))
+                        : "")
+                .toList();
+        for (int i = prefixes.size() - 1; i >= 0; i--) {
+            String prefix = prefixes.get(i);
+            boolean continues = i > 0 && prefixes.get(i - 1).equals(prefix);
+            if (!prefix.isEmpty()
+                    && (continues
+                            || (i + 1 < prefixes.size() && prefixes.get(i + 1).equals(prefix)))) {
+                String rest =
+                        shown(rows.get(i).get(0)).substring(prefix.length()).strip();
+                replace(rows.get(i), 0, "  " + (rest.isEmpty() ? ServiceRow.TOTAL : rest));
+                if (!continues) {
+                    rows.add(i, List.of(Cell.text(prefix).spanning(widths.length)));
+                }
+            }
+        }
+        measure();
+    }
+
+    /**
+     * Shortens texts while the table is too wide, unless that would make two of them look the same.
+     *
+     * @param spared for each column, the width up to which a text stays as it is
+     */
+    private void shorten(UnaryOperator<String> shorter, boolean anyText, IntUnaryOperator spared) {
+        for (int column = 0; column < widths.length && excess() > 0; column++) {
+            Map<String, Set<String>> originals = new HashMap<>();
+            for (List<Cell> row : withCellIn(column)) {
+                String text = shown(row.get(column));
+                originals
+                        .computeIfAbsent(shorter.apply(text), any -> new HashSet<>())
+                        .add(text);
+            }
+            for (List<Cell> row : withCellIn(column)) {
+                String text = shown(row.get(column));
+                if ((anyText
+                                || (row.get(column).kind() == Cell.Kind.NAME
+                                        && widths[column] > TextRow.MIN_WRAPPED_WIDTH))
+                        && PlainText.width(text) > spared.applyAsInt(column)
+                        && originals.get(shorter.apply(text)).size() == 1) {
+                    replace(row, column, shorter.apply(text));
+                }
+            }
+            measure();
+        }
+    }
+
+    /** The rows in which no cell up to this column spans several. */
+    private List<List<Cell>> withCellIn(int column) {
+        return rows.stream()
+                .filter(row ->
+                        row.size() > column && row.stream().limit(column + 1L).allMatch(cell -> cell.span() == 1))
                 .toList();
     }
 
-    /** The names of benchmarks may differ only in the middle, which shortening removes. */
-    private static boolean keepsApart(List<String> names, int width) {
-        return names.stream()
-                        .map(name -> MethodNames.fitted(name, width))
-                        .distinct()
-                        .count()
-                == names.size();
-    }
-
-    /** Sets how narrow the first column, which has the names, may get. */
-    private void keepApart(List<String> names) {
-        int least = widths[0];
-        while (least > minWidths[0] && keepsApart(names, least - 1)) {
-            least--;
-        }
-        minWidths[0] = least;
+    private static void replace(List<Cell> row, int column, String text) {
+        Cell cell = row.get(column);
+        row.set(column, Cell.of(cell.kind(), Text.of(text).in(cell.text().tone())));
     }
 
     private void narrow() {
-        for (int excess = width(0, widths.length) - room; excess > 0; excess--) {
+        for (int excess = excess(); excess > 0; excess--) {
             IntStream.range(0, widths.length)
                     .filter(column -> widths[column] > minWidths[column])
                     .boxed()
@@ -148,7 +195,8 @@ final class TextTable {
 
     private void addHeader(Table.Row header, Tone tone) {
         if (!header.isEmpty()) {
-            add(header.cells().stream().map(cell -> cell.in(tone)).toList());
+            rows.add(new ArrayList<>(
+                    header.cells().stream().map(cell -> cell.in(tone)).toList()));
         }
     }
 
@@ -157,10 +205,15 @@ final class TextTable {
                 .filter(Cell::isNumber)
                 .map(cell -> Cell.of(Cell.Kind.NUMBER, cell.note()))
                 .limit(widths.length - row.columns());
-        return Stream.concat(row.cells().stream(), notes).toList();
+        return new ArrayList<>(Stream.concat(row.cells().stream(), notes).toList());
     }
 
-    private void add(List<Cell> row) {
+    private void measure() {
+        Arrays.fill(widths, 0);
+        rows.forEach(this::measure);
+    }
+
+    private void measure(List<Cell> row) {
         int column = 0;
         for (Cell cell : row) {
             if (cell.span() == 1) {
@@ -171,17 +224,13 @@ final class TextTable {
             }
             column += cell.span();
         }
-        rows.add(row);
     }
 
     private Stream<String> lines(List<Cell> row) {
         TextRow line = new TextRow(room, gap, paint);
         int column = 0;
         for (Cell cell : row) {
-            String shown = (shortens || cell.kind() == Cell.Kind.NAME) && cell.span() == 1
-                    ? MethodNames.fitted(shown(cell), widths[column])
-                    : shown(cell);
-            line.add(Text.of(shown).in(cell.text().tone()), width(column, cell.span()), cell.isNumber());
+            line.add(Text.of(shown(cell)).in(cell.text().tone()), width(column, cell.span()), cell.isNumber());
             column += cell.span();
         }
         return line.lines().stream();
@@ -191,8 +240,7 @@ final class TextTable {
         return Arrays.stream(widths, column, column + span).sum() + gap * Math.max(0, span - 1);
     }
 
-    private String shown(Cell cell) {
-        String text = PlainText.printable(cell.text().plain());
-        return cell.kind() == Cell.Kind.NAME ? MethodNames.fitted(text, nameWidth) : text;
+    private static String shown(Cell cell) {
+        return PlainText.printable(cell.text().plain());
     }
 }

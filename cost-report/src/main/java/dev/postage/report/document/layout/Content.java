@@ -14,18 +14,13 @@ public final class Content {
     /** The noun of a table that has already been cut to size. */
     public static final String SOURCE_LINE = "source line";
 
-    /** The noun of another such table. */
+    /** The noun of a table that always keeps its first rows. */
     public static final String CHANGED_METHOD = "changed method";
 
     /** The noun of a list of sentences. */
     public static final String NOTE = "note";
 
     private final List<Block> blocks = new ArrayList<>();
-
-    /** Whether a table with this noun keeps all its rows on a crowded screen, and never exceeds its width. */
-    public static boolean isCutToSize(String noun) {
-        return noun.equals(SOURCE_LINE) || noun.equals(CHANGED_METHOD);
-    }
 
     public Content add(Block block) {
         blocks.add(block);
@@ -66,7 +61,7 @@ public final class Content {
             blocks.remove(blocks.size() - 1);
             all.addAll(0, earlier.items());
         }
-        return add(new Block.Items(noun, List.copyOf(all)));
+        return add(new Block.Items(noun, all.stream().distinct().toList()));
     }
 
     public Content items(Tone tone, List<String> lines) {

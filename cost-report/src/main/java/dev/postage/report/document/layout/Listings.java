@@ -8,11 +8,19 @@ public record Listings(List<Listing> methods) implements Block {
     /**
      * One method.
      *
+     * @param className the binary name of its class
      * @param id unique in the page, and made of letters, digits and hyphens
      * @param missing why there is no source text; empty if there is, or if it was left out on purpose
      * @param columns the names of each row's numbers
      */
-    public record Listing(String id, String name, String path, String missing, List<String> columns, List<Row> rows) {}
+    public record Listing(
+            String className,
+            String id,
+            String name,
+            String path,
+            String missing,
+            List<String> columns,
+            List<Row> rows) {}
 
     /**
      * One line.

@@ -22,6 +22,8 @@ public enum Prominence {
     FINDING(OPEN, OPEN, OPEN),
     /** Further numbers, explanations and evidence. */
     DETAIL(FOLDED, FOLDED, OPEN),
+    /** Numbers for every test or module, which nobody reads in a comment. */
+    LISTING(FOLDED, HIDDEN, OPEN),
     /** A breakdown that only the HTML page has room for. */
     BREAKDOWN(HIDDEN, HIDDEN, OPEN),
     /** Material to look up when in doubt. */

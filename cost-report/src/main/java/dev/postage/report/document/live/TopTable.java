@@ -5,6 +5,7 @@ import dev.postage.report.cost.live.ServiceTotals;
 import dev.postage.report.document.live.TopRow.Column;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -113,7 +114,8 @@ public final class TopTable {
             String cell = cells.apply(column);
             line.append(" ".repeat(size - cell.length())).append(cell).append(" ".repeat(gap));
         });
-        return line + PlainText.shortened(name, Math.max(MIN_NAME_WIDTH, nameWidth(gap)));
+        int room = Math.max(MIN_NAME_WIDTH, nameWidth(gap));
+        return line + PlainText.shortened(ShortNames.fitted(name, room), room);
     }
 
     private List<String> notes() {

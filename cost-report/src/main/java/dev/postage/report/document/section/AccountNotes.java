@@ -1,6 +1,8 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Cell;
@@ -12,10 +14,12 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.account.MissingTests;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -42,25 +46,41 @@ final class AccountNotes {
                             ? " Changed code may have run there."
                             : ""));
         }
-        Set<String> onOtherThreads = report.suites().stream()
-                .flatMap(suite -> suite.notCompared().stream())
-                .flatMap(gaps -> gaps.changes().stream())
-                .map(change -> CauseFormatter.name(change.code()))
-                .collect(Collectors.toSet());
-        List<String> methods = methods(report).stream()
-                .filter(name -> !onOtherThreads.contains(name))
-                .toList();
-        if (!methods.isEmpty()) {
-            notes.add(
-                    "Changed, but NOT CHECKED, because no checked test ran " + (methods.size() == 1 ? "it: " : "them: ")
-                            + PlainText.abridged(methods, "; ", MAX_NAMED, "method") + ".");
-        }
+        unmeasured(report).ifPresent(notes::add);
         List<String> benchmarks = account.benchmarksOverBudget();
         if (!benchmarks.isEmpty()) {
             notes.add("NOT CHECKED, to save time: " + PlainText.abridged(benchmarks, "; ", 1, "benchmark")
                     + ". To measure every benchmark, add --all-benchmarks.");
         }
         return notes;
+    }
+
+    /** Changed code that only ran on other threads has a note of its own. */
+    private static Optional<String> unmeasured(ReportDocument report) {
+        Set<String> onOtherThreads = report.suites().stream()
+                .flatMap(suite -> suite.notCompared().stream())
+                .flatMap(gaps -> gaps.changes().stream())
+                .map(change -> change.code().subject())
+                .collect(Collectors.toSet());
+        List<ChangedCode> methods = new Account(report)
+                .unmeasuredMethods().stream()
+                        .filter(code -> !onOtherThreads.contains(code.subject()))
+                        .toList();
+        if (methods.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<ChangedCode> ran = ChangedMethod.in(report).stream()
+                .filter(method -> !method.costs().isEmpty())
+                .map(ChangedMethod::code)
+                .collect(Collectors.toSet());
+        List<String> names = methods.stream()
+                .map(CauseFormatter::name)
+                .map(ShortNames::withoutPackage)
+                .toList();
+        return Optional.of("Changed, but NOT CHECKED, because "
+                + (ran.containsAll(methods) ? "only new or edited tests" : "no checked test")
+                + (methods.size() == 1 ? " ran it: " : " ran them: ")
+                + PlainText.abridged(names, "; ", MAX_NAMED, "method") + ".");
     }
 
     private static List<String> missingTests(ReportDocument report) {
@@ -80,8 +100,8 @@ final class AccountNotes {
 
     /** Every row that was not checked, with its reason, and every changed method that no other row ran. */
     static Section details(ReportDocument report, Prominence prominence) {
-        Table rows = Table.light();
-        rows.header().text("test or listener").text("reason");
+        Table rows = Table.light().listing("test");
+        rows.header().text("name").text("reason");
         for (TestSuite suite : report.suites()) {
             suite.checked()
                     .notChecked()
@@ -109,7 +129,7 @@ final class AccountNotes {
 
     private static List<String> methods(ReportDocument report) {
         return new Account(report)
-                .uncheckedMethods().stream().map(CauseFormatter::name).toList();
+                .unmeasuredMethods().stream().map(CauseFormatter::name).toList();
     }
 
     private static String word(Unchecked reason) {

@@ -1,5 +1,6 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.ReportDocument;
@@ -28,7 +29,6 @@ import dev.postage.report.document.section.scenario.SelfCheckSections;
 import dev.postage.report.document.section.scenario.TestedLineSections;
 import dev.postage.report.document.section.scenario.TimingSection;
 import dev.postage.report.document.section.size.SizeSections;
-import dev.postage.report.document.section.suite.ModuleTable;
 import dev.postage.report.document.section.suite.SuiteFailures;
 import dev.postage.report.document.section.suite.SuiteNotices;
 import dev.postage.report.document.section.suite.SuiteSections;
@@ -42,20 +42,20 @@ import java.util.function.Function;
 
 /** Lists the sections of a report in their order. A new section is added here and appears in every format. */
 public final class ReportSections {
-    private static final int MAX_MODULES = 8;
-    private static final int MAX_MODULES_BESIDE_FINDINGS = 4;
-
     private ReportSections() {}
 
-    /** The whole report, with the links to flame graphs that {@code flameLinks} looks up by scenario name. */
-    public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks) {
+    /** The report without lists that have a row for every test. */
+    public static Page forComment(ReportDocument report) {
         List<Section> lines = report.upgrade().isEmpty()
                 ? List.of(new ExpensiveLines(report).forPage(leadIf(failures(report) == 0)))
                 : List.of();
-        return page(report, flameLinks, lines, Verbosity.BRIEF, true);
+        return page(report, scenario -> List.of(), lines, Verbosity.BRIEF, false);
     }
 
-    /** The same with the source code in place of the table of expensive lines. */
+    /**
+     * The whole report, with source code, and the links to flame graphs that {@code flameLinks} looks up by scenario
+     * name.
+     */
     public static Page page(ReportDocument report, Function<String, List<Text>> flameLinks, List<Section> source) {
         return page(report, flameLinks, source, Verbosity.BRIEF, true);
     }
@@ -66,13 +66,14 @@ public final class ReportSections {
     }
 
     private static Page page(
-            ReportDocument report,
+            ReportDocument labelled,
             Function<String, List<Text>> flameLinks,
             List<Section> lines,
             Verbosity verbosity,
             boolean withRest) {
+        ReportDocument report = new Account(labelled).withoutLoneLabel();
         List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report, failures(report) == 0)));
-        sections.addAll(new ChangedMethodSections(report).sections(withRest));
+        sections.addAll(new ChangedMethodSections(report).sections());
         sections.addAll(notices(report, verbosity));
         sections.addAll(lines);
         List<TestedLineSections> tested = TestedLineSections.of(report);
@@ -85,11 +86,8 @@ public final class ReportSections {
         boolean passed = failures(report) == 0;
         sections.add(SuiteFailures.of(report, verbosity));
 
-        sections.addAll(
-                comparesCommits(report)
-                        ? modules(report, verbosity)
-                        : List.of(SuiteSummary.table(report.suites(), leadIf(passed))));
-        Prominence costs = leadIf(verbosity.allTests()
+        sections.add(SuiteSummary.table(report.suites(), leadOrListing(passed && !comparesCommits(report))));
+        Prominence costs = leadOrListing(verbosity.allTests()
                 || (passed
                         && !hasNotices(report)
                         && tested.isEmpty()
@@ -101,7 +99,7 @@ public final class ReportSections {
         sections.add(AccountNotes.details(
                 report, verbosity.allTests() || verbosity.verbose() ? Prominence.FINDING : Prominence.BREAKDOWN));
         sections.addAll(StatementChanges.sections(report));
-        sections.add(UpgradeSections.jars(report));
+        sections.addAll(List.of(UpgradeSections.jars(report), UpgradeSections.background(report)));
         sections.addAll(AcceptSections.of(report));
         if (passed && !tested.isEmpty()) {
             sections.add(TestedLineSections.nextStep());
@@ -113,19 +111,6 @@ public final class ReportSections {
                 report.exitCode(),
                 ReportSummary.conditions(report),
                 sections);
-    }
-
-    /** The table of modules. If it has to combine rows, the details have the whole table. */
-    private static List<Section> modules(ReportDocument report, Verbosity verbosity) {
-        ModuleTable table = new ModuleTable(report.suites());
-        boolean failed = failures(report) > 0;
-        int most = failed || hasNotices(report) ? MAX_MODULES_BESIDE_FINDINGS : MAX_MODULES;
-        int all = report.suites().size();
-        return !verbosity.verbose() && all > most
-                ? List.of(
-                        table.rows(most).toUntitledSection("Modules", Prominence.LEAD),
-                        table.rows(all).toUntitledSection("All modules", Prominence.DETAIL))
-                : List.of(table.rows(all).toUntitledSection("Modules", leadIf(!failed || all > 1)));
     }
 
     /** A failure needs the whole screen, so it folds the notices away. */
@@ -186,6 +171,21 @@ public final class ReportSections {
                         !suite.notices().isEmpty() || !suite.checked().outside().isEmpty());
     }
 
+    /** Whether the report compares two commits, and has found nothing that the author should look at. */
+    public static boolean isHarmless(ReportDocument report) {
+        List<ChangedMethod> methods = ChangedMethod.in(report);
+        Account account = new Account(report);
+        return (comparesCommits(report) || !methods.isEmpty())
+                && report.exitCode() == 0
+                && !hasNotices(report)
+                && account.acceptances().isEmpty()
+                && account.largeGrowth().findAny().isEmpty()
+                && report.measured().stream().noneMatch(row -> Account.of(row) == Account.Result.NOTICE)
+                && methods.stream()
+                        .allMatch(method ->
+                                method.doubled().isEmpty() && method.advice().isEmpty());
+    }
+
     /** Whether the report compares the ordinary tests of two commits. */
     public static boolean comparesCommits(ReportDocument report) {
         return report.upgrade().isPresent() && !report.suites().isEmpty();
@@ -198,5 +198,9 @@ public final class ReportSections {
 
     private static Prominence leadIf(boolean condition) {
         return condition ? Prominence.LEAD : Prominence.DETAIL;
+    }
+
+    private static Prominence leadOrListing(boolean leads) {
+        return leads ? Prominence.LEAD : Prominence.LISTING;
     }
 }

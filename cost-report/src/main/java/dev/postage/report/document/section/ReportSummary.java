@@ -15,6 +15,8 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.accept.Acceptance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The overall result of a report, for its headline and its last line. */
@@ -88,14 +90,14 @@ final class ReportSummary {
         return UncheckedLimits.any(report)
                 || !new Account(report).uncheckedModules().isEmpty()
                 || !new Account(report).missingTests().isEmpty()
-                || !new Account(report).uncheckedMethods().isEmpty()
+                || !new Account(report).unmeasuredMethods().isEmpty()
                 || !new Account(report).benchmarksOverBudget().isEmpty()
                 || report.suites().stream()
                         .anyMatch(suite -> Account.of(suite).contains(Account.Result.NOT_CHECKED)
                                 || suite.notCompared().isPresent());
     }
 
-    /** For example {@code 43 tests and listeners: 41 pass, 2 fail; checked tests ran 5 of 6 changed methods}. */
+    /** For example {@code 43 tests: 41 pass, 2 fail; 6 changed methods: 5 checked, 1 new}. */
     static String verdictCounts(ReportDocument report) {
         List<String> parts = new ArrayList<>();
         // beside ordinary tests, a failure may be that of a test or a module
@@ -130,9 +132,7 @@ final class ReportSummary {
         }
         int changed = account.changedMethods().size();
         if (changed > 0) {
-            parts.add("checked tests ran "
-                    + Numbers.whole(changed - account.uncheckedMethods().size()) + " of "
-                    + PlainText.counted(changed, "changed method"));
+            parts.add(PlainText.counted(changed, "changed method") + ": " + methodCounts(account, changed));
         }
         long higher = ChangedMethod.in(report).stream()
                 .filter(method -> method.doubled().isPresent()
@@ -144,6 +144,18 @@ final class ReportSummary {
                     + (higher == 1 ? " costs more" : " cost more"));
         }
         return String.join("; ", parts);
+    }
+
+    private static String methodCounts(Account account, int changed) {
+        int unchecked = account.uncheckedMethods().size();
+        int unmeasured = account.unmeasuredMethods().size();
+        return Stream.of(
+                        Map.entry(changed - unchecked, " checked"),
+                        Map.entry(unchecked - unmeasured, " new"),
+                        Map.entry(unmeasured, " not checked"))
+                .filter(count -> count.getKey() > 0)
+                .map(count -> Numbers.whole(count.getKey()) + count.getValue())
+                .collect(Collectors.joining(", "));
     }
 
     /** The conditions of the measurement, which the page shows above its numbers. */

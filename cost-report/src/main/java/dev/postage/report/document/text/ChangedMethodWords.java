@@ -2,7 +2,10 @@ package dev.postage.report.document.text;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;
@@ -16,15 +19,32 @@ public record ChangedMethodWords(ChangedMethod method) {
      * As in a stack trace, but without the package. A static initialiser has no cost here, but the lambdas in it do.
      */
     public String name() {
-        return CauseFormatter.name(method.code())
-                .substring(method.code().className().lastIndexOf('.') + 1)
-                .replace(".<clinit>", ".lambda$static");
+        return withoutPackage(CauseFormatter.name(method.code())).replace(".<clinit>", ".lambda$static");
+    }
+
+    /** Tells overloads apart: {@code Tariff.fee(String, int):42}. */
+    public String withParameters() {
+        ChangedCode code = method.code();
+        if (SourceNames.isAnonymous(code.className())) {
+            return name();
+        }
+        MethodKey key = new MethodKey(
+                code.className(), code.method().orElse(""), code.descriptor().orElse(""));
+        return withoutPackage(MethodNames.of(key))
+                + code.line().map(line -> ":" + line).orElse("");
+    }
+
+    private String withoutPackage(String name) {
+        String className = method.code().className();
+        return name.startsWith(className) ? name.substring(className.lastIndexOf('.') + 1) : name;
     }
 
     /** The change of its total instructions, such as {@code 6.7 times} or {@code -23 %}. */
-    public static String change(ChangedMethod.Compared cost) {
+    public String change(ChangedMethod.Compared cost) {
         if (!cost.ranTwice()) {
-            return cost.before().isEmpty() ? "not compared" : cost.after().calls() == 0 ? "unused" : "new";
+            return cost.before().isEmpty() && !method.wasAdded()
+                    ? "not compared"
+                    : cost.after().calls() == 0 ? "unused" : "new";
         }
         long percent = cost.percent();
         if (percent >= 100) {

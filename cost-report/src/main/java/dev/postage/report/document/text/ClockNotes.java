@@ -3,9 +3,9 @@ package dev.postage.report.document.text;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.SourceLines;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.OwnCode;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Notes on the date that each program read, and warnings where its clock or its fixed random seeds matter. */
 public final class ClockNotes {
@@ -30,17 +31,43 @@ public final class ClockNotes {
         return grouped(
                 report,
                 measured -> report.condition(measured, Observations.DATE)
-                        .filter(date -> !date.equals(Observations.UNREAD) && couldMatter(measured) == relevant),
+                        .filter(date -> !date.equals(Observations.UNREAD) && couldMatter(measured, date) == relevant),
                 (names, date) -> names + ": read "
                         + (date.equals(Observations.FIXED)
                                 ? "a fixed date, " + Observations.FIXED_DATE
-                                        + ", because Postage saw no contact with the outside world."
+                                        + ". If its work depends on the date, add --clock real."
                                 : "the real date" + date.replaceFirst(Observations.REAL, "") + "."));
     }
 
-    private static boolean couldMatter(Measured measured) {
-        return measured.sourceLines().filter(SourceLines::ignoresDate).isEmpty()
-                || !measured.certainty().exact();
+    /** A fixed date is the rule, so it is only worth a note if the lines show that the program uses it. */
+    private static boolean couldMatter(Measured measured, String date) {
+        Optional<Boolean> used = measured.sourceLines()
+                .filter(lines -> !lines.costliest().isEmpty())
+                .map(lines -> !lines.ignoresDate());
+        return date.equals(Observations.FIXED)
+                ? used.orElse(false)
+                : used.orElse(true) || !measured.certainty().exact();
+    }
+
+    /**
+     * One line for the programs that drew random numbers from a fixed seed.
+     *
+     * @param own whether to cover those that do so in their own code, or those in which only libraries do
+     */
+    public static List<String> randomNumbers(ReportDocument report, boolean own) {
+        return grouped(
+                report,
+                measured -> report.condition(measured, Observations.RANDOM)
+                        .filter(classes -> includesOwn(report, measured, classes) == own),
+                (names, classes) -> names + ": draws the same random numbers in every run, in "
+                        + listed(List.of(classes.split(" ", -1)), "class")
+                        + ". If it stores them as IDs, they collide: add -Djava.util.secureRandomSeed=true to its JVM options.");
+    }
+
+    private static boolean includesOwn(ReportDocument report, Measured measured, String classes) {
+        OwnCode own =
+                OwnCode.of(report.condition(measured, Fingerprint.PACKAGES).orElse(""));
+        return Stream.of(classes.split(" ", -1)).anyMatch(own::contains);
     }
 
     /** The warnings; empty if there are none. */
@@ -50,13 +77,7 @@ public final class ClockNotes {
                 measured -> report.condition(measured, Fingerprint.CLOCK)
                         .filter(clock -> clock.startsWith(Fingerprint.REAL_CLOCK)),
                 (names, clock) -> "The clock of " + names + " was " + clock + ": time-dependent work may vary."));
-        lines.addAll(grouped(
-                report,
-                measured -> report.condition(measured, Observations.RANDOM),
-                (names, classes) -> names + ": draws the same random numbers in every run, in "
-                        + listed(List.of(classes.split(" ", -1)), "class")
-                        + ". If it stores them as IDs, they collide: add -Djava.util.secureRandomSeed=true to its JVM"
-                        + " options."));
+        lines.addAll(randomNumbers(report, true));
         lines.addAll(grouped(
                 report,
                 measured ->

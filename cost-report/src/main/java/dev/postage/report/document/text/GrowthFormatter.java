@@ -1,5 +1,6 @@
 package dev.postage.report.document.text;
 
+import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.LargeGrowth;
 import java.util.Collection;
 import java.util.List;
@@ -48,6 +49,10 @@ public final class GrowthFormatter {
     /** As in a stack trace, which IDEs and terminals turn into a link. */
     public static String name(LargeGrowth.Site site) {
         String line = site.line().map(number -> ":" + number).orElse("");
+        if (SourceNames.isAnonymous(site.className()) && site.file().isPresent()) {
+            String place = site.file().get() + line;
+            return site.method().map(method -> method + "(" + place + ")").orElse("an anonymous class in " + place);
+        }
         return site.className()
                 + site.method().map(method -> "." + method).orElse("")
                 + site.file().map(file -> "(" + file + line + ")").orElse("");

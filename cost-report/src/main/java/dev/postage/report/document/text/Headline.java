@@ -58,10 +58,16 @@ public final class Headline {
 
     /** For example {@code 12 % more work} or {@code 7.1 times the work}. */
     public static String work(Amount now, Optional<Amount> before) {
+        return growth(Metric.INSTRUCTIONS, now, before);
+    }
+
+    /** The same for any metric: {@code 12 % more objects}. */
+    public static String growth(MetricId metric, Amount now, Optional<Amount> before) {
         BigDecimal factor = Severity.factor(now, before);
+        String what = metric == Metric.INSTRUCTIONS ? "work" : MetricWords.name(metric);
         return factor.compareTo(TWICE) < 0
-                ? rounded(factor.subtract(BigDecimal.ONE).movePointRight(2)) + " % more work"
-                : rounded(factor) + " times the work";
+                ? rounded(factor.subtract(BigDecimal.ONE).movePointRight(2)) + " % more " + what
+                : rounded(factor) + " times the " + what;
     }
 
     private static String rounded(BigDecimal value) {

@@ -37,17 +37,22 @@ public final class PlainText {
                 .sum();
     }
 
-    /** Replaces the middle of the text with three dots if it is wider than {@code width} columns. */
+    /** Replaces whole words in the middle of the text with three dots if it is wider than {@code width} columns. */
     public static String shortened(String text, int width) {
         if (width(text) <= width) {
             return text;
         }
         int kept = width - ELLIPSIS.length();
-        String end = reversed(fitting(reversed(text), kept / 2));
+        int tail = text.length()
+                - prefix(new StringBuilder(text).reverse().toString(), kept / 2).length();
+        while (isInsideWord(text, tail)) {
+            tail++;
+        }
+        String end = text.substring(tail);
         return fitting(text, kept - width(end)) + ELLIPSIS + end;
     }
 
-    /** Replaces the end of the text with three dots if it is wider than {@code width} columns. */
+    /** Replaces the last words of the text with three dots if it is wider than {@code width} columns. */
     public static String truncated(String text, int width) {
         return width(text) <= width ? text : fitting(text, width - ELLIPSIS.length()) + ELLIPSIS;
     }
@@ -73,8 +78,32 @@ public final class PlainText {
                 : String.join(separator, items.subList(0, most)) + " and " + counted(more, "more " + noun);
     }
 
-    /** The longest start of the text that fits into the width. */
+    /**
+     * The longest start of the text that fits into the width. It only ends inside a word that is too long by itself.
+     */
     static String fitting(String text, int width) {
+        String start = prefix(text, width);
+        int end = start.length();
+        while (isInsideWord(text, end)) {
+            end--;
+        }
+        return end == 0 ? start : start.substring(0, end);
+    }
+
+    private static boolean isInsideWord(String text, int index) {
+        return index > 0 && index < text.length() && isOfWord(text, index - 1) && isOfWord(text, index);
+    }
+
+    /** A number's sign and separators are part of it. */
+    private static boolean isOfWord(String text, int index) {
+        char next = text.charAt(index);
+        boolean beforeDigit = index + 1 < text.length() && Character.isDigit(text.charAt(index + 1));
+        return Character.isUnicodeIdentifierPart(next)
+                || Character.isSurrogate(next)
+                || (beforeDigit && ".,+-".indexOf(next) >= 0);
+    }
+
+    private static String prefix(String text, int width) {
         StringBuilder fitting = new StringBuilder();
         int left = width;
         for (int point : text.codePoints().toArray()) {
@@ -85,9 +114,5 @@ public final class PlainText {
             fitting.appendCodePoint(point);
         }
         return fitting.toString();
-    }
-
-    private static String reversed(String text) {
-        return new StringBuilder(text).reverse().toString();
     }
 }

@@ -3,7 +3,6 @@ package dev.postage.report.document.text;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.runs.Unit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,19 +41,20 @@ public final class UnitNotes {
         List<Measured> outside = report.measured().stream()
                 .filter(measured -> of(measured) == Unit.OUTSIDE_INTRINSICS)
                 .toList();
-        if (outside.isEmpty()) {
-            return List.of();
-        }
-        List<String> lines = new ArrayList<>();
-        if (outside.size() < report.measured().size()) {
-            lines.add("Counted in " + Unit.OUTSIDE_INTRINSICS.label()
-                    + ", and therefore not compared with the other scenarios: " + names(outside) + ".");
-        }
-        lines.add(Unit.OUTSIDE_INTRINSICS.label()
-                + ": methods that the JIT may replace with intrinsics are not counted, nor is anything that"
-                + " they call, but the objects that they return are. Without the program's own JIT flags,"
-                + " nearly all of them are counted.");
-        return lines;
+        return outside.isEmpty() || outside.size() == report.measured().size()
+                ? List.of()
+                : List.of("Counted in " + Unit.OUTSIDE_INTRINSICS.label()
+                        + ", and therefore not compared with the other scenarios: " + names(outside) + ".");
+    }
+
+    /** Says what the unit in the table's title leaves out; empty unless that is the intrinsics. */
+    public static List<String> explanation(ReportDocument report) {
+        return report.measured().stream().noneMatch(measured -> of(measured) == Unit.OUTSIDE_INTRINSICS)
+                ? List.of()
+                : List.of(Unit.OUTSIDE_INTRINSICS.label()
+                        + ": methods that the JIT may replace with intrinsics are not counted, nor is anything that"
+                        + " they call, but the objects that they return are. Without the program's own JIT flags,"
+                        + " nearly all of them are counted.");
     }
 
     private static String names(List<Measured> measured) {

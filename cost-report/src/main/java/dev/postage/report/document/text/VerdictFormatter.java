@@ -14,17 +14,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts verdicts into one of four words, followed by a reason: {@code pass (2 limits)}, {@code cannot tell (no baseline)}. */
+/** Puts verdicts into a word, followed by a reason: {@code pass (2 limits)}, {@code cannot tell (no baseline)}. */
 public final class VerdictFormatter {
     private static final int MAX_NAMED = 3;
 
     private VerdictFormatter() {}
 
-    /** The four words, in the order in which the last line of a report counts them. */
+    /** The words, in the order in which the last line of a report counts them. */
     private enum Word {
         PASS("pass"),
         NOTICE("notice"),
         FAIL("fail"),
+        NEW("new"),
+        EDITED("edited"),
         CANNOT_TELL("cannot tell");
 
         private final String text;
@@ -80,6 +82,8 @@ public final class VerdictFormatter {
             case PASS, IMPROVED, NO_LIMITS -> Word.PASS;
             case NOTICE, ACCEPTED -> Word.NOTICE;
             case OVER_LIMIT, FAILED -> Word.FAIL;
+            case NEW -> Word.NEW;
+            case EDITED -> Word.EDITED;
             case NOT_CHECKED, UNDECIDED, NOT_EXACT, NOT_COMPARABLE, NO_BASELINE -> Word.CANNOT_TELL;
         };
     }
@@ -87,7 +91,7 @@ public final class VerdictFormatter {
     /** Empty if the word has its usual reason, which the rest of the report spells out. */
     private static Optional<String> reason(Account.Result result) {
         return switch (result) {
-            case PASS, NOTICE, OVER_LIMIT -> Optional.empty();
+            case PASS, NOTICE, OVER_LIMIT, NEW, EDITED -> Optional.empty();
             case IMPROVED -> Optional.of("improved");
             case NO_LIMITS -> Optional.of("no limits");
             case ACCEPTED -> Optional.of("accepted");

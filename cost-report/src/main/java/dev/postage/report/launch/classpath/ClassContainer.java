@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -30,6 +31,11 @@ sealed interface ClassContainer {
 
     /** The latest time at which one of its class files can have been compiled. */
     Instant written(String name) throws IOException;
+
+    /** The Java release whose version of a class file it would load; 0 unless that is specific to a release. */
+    default int releaseOf(String name, int javaRelease) {
+        return 0;
+    }
 
     /** A folder of packages. */
     record Folder(Path root) implements ClassContainer {
@@ -90,7 +96,7 @@ sealed interface ClassContainer {
             Map<String, String> byEntry = new HashMap<>();
             files.stream()
                     .filter(name -> entries.contains(folder.concat(name)))
-                    .forEach(name -> byEntry.put(newest(folder + name, javaRelease), name));
+                    .forEach(name -> byEntry.put(newest(name, javaRelease), name));
             Map<String, byte[]> found = new HashMap<>();
             if (!byEntry.isEmpty()) {
                 try (ZipFile zip = new ZipFile(file.toFile())) {
@@ -118,14 +124,17 @@ sealed interface ClassContainer {
             }
         }
 
-        private String newest(String entry, int javaRelease) {
-            for (int version = javaRelease; version >= FIRST_VERSION; version--) {
-                String versioned = VERSIONS + version + "/" + entry;
-                if (entries.contains(versioned)) {
-                    return versioned;
-                }
-            }
-            return entry;
+        @Override
+        public int releaseOf(String name, int javaRelease) {
+            return IntStream.rangeClosed(FIRST_VERSION, javaRelease)
+                    .filter(version -> entries.contains(VERSIONS + version + "/" + folder + name))
+                    .max()
+                    .orElse(0);
+        }
+
+        private String newest(String name, int javaRelease) {
+            int release = releaseOf(name, javaRelease);
+            return (release == 0 ? "" : VERSIONS + release + "/") + folder + name;
         }
     }
 }

@@ -72,6 +72,17 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
                         : Optional.empty());
     }
 
+    /** The Java release that a multi-release jar has this class for; 0 for any other class. */
+    int releaseOf(String className) {
+        String file = className.replace('.', '/') + ClassContainer.SUFFIX;
+        return sources().stream()
+                .filter(source -> source.classes().contains(className.split("\\$", 2)[0]))
+                .findFirst()
+                .map(source ->
+                        source.container().releaseOf(file, Runtime.version().feature()))
+                .orElse(0);
+    }
+
     /** The latest time at which a class can have been compiled; {@link Instant#MIN} if it is not found. */
     Instant written(String className) throws IOException {
         String file = className.replace('.', '/') + ClassContainer.SUFFIX;

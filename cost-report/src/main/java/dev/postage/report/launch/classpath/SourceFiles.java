@@ -2,7 +2,6 @@ package dev.postage.report.launch.classpath;
 
 import dev.postage.report.files.SourceText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -25,8 +24,16 @@ public final class SourceFiles {
 
     /** Kotlin may quote a part in backticks, and Scala may declare a package in several steps. */
     private static final Pattern PACKAGE =
-            Pattern.compile("(?m)^\\uFEFF?[ \\t]*package\\s+(?!object\\b)([\\p{L}\\p{N}_$.`]+)");
+            Pattern.compile("(?<![\\w.`$])package\\s+(?!object\\b)([\\p{L}\\p{N}_$.`]+)");
 
+    private static final Pattern COMMENT_OR_TEXT = Pattern.compile(
+            "//[^\\r\\n]*+|(?s:/\\*.*?\\*/|\"\"\".*?\"\"\")|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+'");
+
+    /** The folder of a multi-release jar's sources for one release, such as {@code java11} or {@code versions/11}. */
+    private static final Pattern RELEASE_FOLDER =
+            Pattern.compile("(?:^|/)(?:(?:main)?[Jj]ava|jdk|main)?[-_]?(9|[1-9][0-9])/");
+
+    private static final Pattern GENERATED_FOLDER = Pattern.compile("(^|/)(target|build)/generated[^/]*/");
     private static final Pattern TEST_FOLDER = Pattern.compile("(^|/)src/(test\\w*|\\w+Test)/");
 
     /** Outside a project, the working directory may be a whole home folder or disk. */
@@ -55,14 +62,11 @@ public final class SourceFiles {
      * The path from the root of the repository, with forward slashes. Empty if no file fits, or if several fit equally well.
      *
      * @param className a binary name
-     * @param fileName the name of its source file as the class file records it, such as {@code Tariff.kt}
+     * @param fileName the name of its source file as the class file records it, such as {@code Tariff.kt}; after the
+     *     folders of its package if that is not the package of the class
      */
     public Optional<String> find(String className, String fileName) {
-        List<Path> candidates = candidates(className, fileName);
-        candidates = preferring(candidates, file -> file.startsWith(directory));
-        candidates = preferring(
-                candidates, file -> !TEST_FOLDER.matcher(relative(file)).find());
-        return candidates.size() == 1 ? Optional.of(relative(candidates.get(0))) : Optional.empty();
+        return file(className, fileName).map(this::relative);
     }
 
     /** The lines of the file that {@link #find} finds; empty if there is none, or if it cannot be read. */
@@ -75,14 +79,33 @@ public final class SourceFiles {
 
     /** The source of a class, unless several modules have a file of that name in its package. */
     public Optional<SourceText> onlyText(String className, String fileName) {
-        List<Path> files = candidates(className, fileName);
+        List<Path> files = forRelease(candidates(className, fileName), 0);
         return files.size() == 1 ? read(files.get(0)) : Optional.empty();
     }
 
+    /** What a build has generated only counts if nobody wrote such a file. */
     private List<Path> candidates(String className, String fileName) {
-        return named(fileName)
-                .filter(file -> declaredPackage(file).equals(Prefixes.packageOf(className)))
+        int slash = fileName.lastIndexOf('/');
+        String inPackage = slash < 0
+                ? Prefixes.packageOf(className)
+                : fileName.substring(0, slash).replace('/', '.');
+        List<Path> files = named(fileName)
+                .filter(file -> declaredPackage(file).equals(inPackage))
                 .toList();
+        return preferring(
+                files, file -> !GENERATED_FOLDER.matcher(relative(file)).find());
+    }
+
+    private List<Path> forRelease(List<Path> files, int release) {
+        return preferring(
+                files,
+                file -> RELEASE_FOLDER
+                                .matcher(relative(file))
+                                .results()
+                                .mapToInt(found -> Integer.parseInt(found.group(1)))
+                                .max()
+                                .orElse(0)
+                        == release);
     }
 
     /** All readable files with this name, in any folder. */
@@ -90,14 +113,21 @@ public final class SourceFiles {
         return named(fileName).flatMap(file -> read(file).stream()).toList();
     }
 
-    Optional<Path> file(String className, String fileName) {
-        return find(className, fileName).map(root::resolve);
+    private Optional<Path> file(String className, String fileName) {
+        return file(className, fileName, 0);
+    }
+
+    /** @param release the Java release that a multi-release jar has the class for; 0 for any other class */
+    Optional<Path> file(String className, String fileName, int release) {
+        List<Path> files = preferring(candidates(className, fileName), file -> file.startsWith(directory));
+        files = forRelease(
+                preferring(files, file -> !TEST_FOLDER.matcher(relative(file)).find()), release);
+        return files.size() == 1 ? Optional.of(files.get(0)) : Optional.empty();
     }
 
     Optional<SourceText> read(Path file) {
         try {
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-            return Optional.of(new SourceText(relative(file), text.lines().toList()));
+            return Optional.of(SourceText.of(relative(file), Files.readAllBytes(file)));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -110,7 +140,7 @@ public final class SourceFiles {
                 index(open.remove(), open);
             }
         }
-        return byName.getOrDefault(fileName, List.of()).stream();
+        return byName.getOrDefault(fileName.substring(fileName.lastIndexOf('/') + 1), List.of()).stream();
     }
 
     private Optional<Path> above(Predicate<Path> wanted) {
@@ -119,28 +149,33 @@ public final class SourceFiles {
 
     /** Below {@code src}, a folder named {@code build} or {@code target} is a package. */
     private void index(Path folder, Deque<Path> open) {
-        boolean inSources = ("/" + relative(folder) + "/").contains("/src/");
+        String path = relative(folder) + "/";
+        boolean inSources =
+                ("/" + path).contains("/src/") || GENERATED_FOLDER.matcher(path).find();
         for (Path child : Folders.children(folder)) {
             String name = Folders.name(child);
             if (!Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
                 byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(child);
-            } else if (!name.startsWith(".") && (inSources || !Project.isGenerated(child))) {
+            } else if (!inSources && Project.isGenerated(child)) {
+                Folders.children(child).stream()
+                        .filter(output -> Folders.name(output).startsWith("generated")
+                                && Files.isDirectory(output, LinkOption.NOFOLLOW_LINKS))
+                        .forEach(open::add);
+            } else if (!name.startsWith(".")) {
                 open.add(child);
             }
         }
     }
 
-    private static String declaredPackage(Path file) {
-        try {
-            Stream<String> parts = PACKAGE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
-                    .results()
-                    .map(found -> found.group(1).replace("`", ""));
-            return Folders.name(file).endsWith(".scala")
-                    ? parts.collect(Collectors.joining("."))
-                    : parts.findFirst().orElse("");
-        } catch (IOException e) {
-            return "";
-        }
+    private String declaredPackage(Path file) {
+        String text =
+                read(file).map(source -> String.join("\n", source.lines())).orElse("");
+        Stream<String> parts = PACKAGE.matcher(COMMENT_OR_TEXT.matcher(text).replaceAll(" "))
+                .results()
+                .map(found -> found.group(1).replace("`", ""));
+        return Folders.name(file).endsWith(".scala")
+                ? parts.collect(Collectors.joining("."))
+                : parts.findFirst().orElse("");
     }
 
     private static List<Path> preferring(List<Path> files, Predicate<Path> better) {

@@ -1,5 +1,6 @@
 package dev.postage.report.launch.classpath;
 
+import dev.postage.agent.library.InlinedLines;
 import dev.postage.report.files.SourceText;
 import dev.postage.report.runs.SourceVersion;
 import java.io.IOException;
@@ -11,8 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -46,9 +49,9 @@ public final class SourceMatcher {
 
     /** The source of a class, given its binary name and the file name that it records. */
     public SourceVersion of(String className, String fileName) {
-        return versions.computeIfAbsent(className, name -> {
+        return versions.computeIfAbsent(className + " " + fileName, key -> {
             try {
-                return match(name, fileName);
+                return match(className, fileName);
             } catch (IOException e) {
                 return SourceVersion.unknown(fileName + " or its class file could not be read.");
             }
@@ -56,11 +59,7 @@ public final class SourceMatcher {
     }
 
     private SourceVersion match(String className, String fileName) throws IOException {
-        if (className.contains("$$inlined$")) {
-            // a file of that name in the class's package would be an unrelated one
-            return SourceVersion.unknown("Kotlin generated this class from an inline function in " + fileName + ".");
-        }
-        Optional<Path> file = sources.file(className, fileName);
+        Optional<Path> file = sources.file(className, fileName, classes.releaseOf(className));
         Optional<SourceText> text = file.flatMap(sources::read);
         if (text.isEmpty()) {
             return SourceVersion.unknown(
@@ -76,9 +75,7 @@ public final class SourceMatcher {
             return SourceVersion.unknown(
                     fileName + " is newer than the class that was measured. Rebuild, and measure again.");
         }
-        return compiled.stream()
-                        .flatMap(bytes -> FieldWriters.parse(bytes).methods.stream())
-                        .allMatch(method -> fits(method, text.get()))
+        return compiled.stream().map(FieldWriters::parse).allMatch(type -> fits(type, fileName, text.get()))
                 ? SourceVersion.of(text.get().digest())
                 : SourceVersion.unknown(
                         fileName + " does not match the class that was measured. Rebuild, and measure again.");
@@ -109,11 +106,23 @@ public final class SourceMatcher {
     }
 
     /** Catches edits whose time was lost in copying: every call must be on a line that could make it. */
-    private static boolean fits(MethodNode method, SourceText text) {
+    private static boolean fits(ClassNode type, String fileName, SourceText text) {
+        InlinedLines inlined = new InlinedLines(
+                String.valueOf(type.name),
+                type.sourceFile == null ? fileName : type.sourceFile,
+                String.valueOf(type.sourceDebug));
+        IntUnaryOperator lines = number -> inlined.sourceFile(number).equals(fileName) ? inlined.sourceLine(number) : 0;
+        return type.methods.stream().allMatch(method -> fits(method, lines, text));
+    }
+
+    /**
+     * @param lines maps the line numbers of the class file to those of the text, or to 0 if they are in another file
+     */
+    private static boolean fits(MethodNode method, IntUnaryOperator lines, SourceText text) {
         int line = 0;
         for (AbstractInsnNode each : method.instructions) {
             if (each instanceof LineNumberNode number) {
-                line = number.line;
+                line = lines.applyAsInt(number.line);
             }
             // generated code is often put on line 1
             if (each instanceof MethodInsnNode call

@@ -129,12 +129,10 @@ public final class BenchmarkSuite {
 
     /** Says where the benchmarks are not run as they ask to be. */
     public List<String> notes() {
-        String groups = names(benchmark -> benchmark.group() > 1);
         String threaded = names(benchmark -> benchmark.group() == 1 && benchmark.threads() != 1);
         String dropped = listed(
                 benchmarks.stream().flatMap(benchmark -> ForkOptions.of(benchmark.options()).dropped().stream()));
         return Stream.of(
-                        groups.isEmpty() ? "" : "A @Group of threads cannot be counted: " + groups + ".",
                         threaded.isEmpty() ? "" : "Counted on one thread, and so without contention: " + threaded + ".",
                         dropped.isEmpty()
                                 ? ""

@@ -89,8 +89,8 @@ public record SuiteLineSearch(
     private MethodLines around(LineCost place, List<Line> all) {
         List<LineCost> lines = all.stream()
                 .map(Line::cost)
-                .filter(line -> line.className().equals(place.className())
-                        && line.method().equals(place.method()))
+                .filter(line ->
+                        line.source().equals(place.source()) && line.method().equals(place.method()))
                 .toList();
         return MethodLines.of(place, versions.apply(place.className(), place.file()), lines);
     }

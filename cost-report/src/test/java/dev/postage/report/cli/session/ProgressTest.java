@@ -74,7 +74,7 @@ class ProgressTest {
         print("done\n");
 
         assertThat(screen.toString(StandardCharsets.UTF_8))
-                .isEqualTo("postage: [0:01] testing main" + erased(28) + "postage: [0:02] testing mai..." + erased(30)
+                .isEqualTo("postage: [0:01] testing main" + erased(28) + "postage: [0:02] testing ..." + erased(27)
                         + "done\n");
     }
 

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
+import dev.postage.report.document.section.table.Verbosity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The comparison of two commits in a project with thirty modules, each with a note. */
+/** The comparison of two commits in a project with thirty modules. */
 final class ManyModulesTest {
     private static final String SUITE = """
             {"schema": 1, "exitCode": %d, "unit": "instructions outside intrinsics", "jvms": 1, "conditions": {},
@@ -28,26 +29,25 @@ final class ManyModulesTest {
             """;
 
     @Test
-    void addsUpTheModulesThatDoNotFit() throws Exception {
-        String text = TerminalReport.render(report(0), false);
-        assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
-        assertThat(text)
-                .containsPattern("23 other modules +23 +2,300 +6,900 +\\+200.0 % +23 pass")
-                .contains("A test timed out.", "and 27 more notes");
+    void listsTheModulesOnlyInTheDetails() throws Exception {
+        assertThat(TerminalReport.render(report(0), false))
+                .isEqualTo("A test timed out.\n\n30 tests in 30 suites: 30 pass (exit code 0)\n");
+        assertThat(TerminalReport.render(report(0), false, new Verbosity(true, false)))
+                .containsPattern("module29 +1 +1 pass");
     }
 
     @Test
     void showsTheFirstCausesOnOneScreen() throws Exception {
         String text = TerminalReport.render(report(10), false);
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
-        assertThat(text).contains("Till0", "Till1", "Till2", "and 7 more causes", "A test timed out.", "10 fail");
+        assertThat(text).contains("Till0", "Till1", "Till2", "and 6 more causes", "A test timed out.", "10 fail");
     }
 
     @Test
     void foldsTheRestInMarkdown() throws Exception {
         String[] parts = MarkdownReport.render(report(10)).split("<details>", 2);
         assertThat(parts[0]).contains("Till0", "Till4").doesNotContain("Till5", "module29");
-        assertThat(parts[1]).contains("and 5 more causes", "Till9", "27 other modules", "module29");
+        assertThat(parts[1]).contains("and 5 more causes", "Till9").doesNotContain("module29");
     }
 
     private static ReportDocument report(int failing) throws DocumentException {

@@ -68,9 +68,6 @@ final class MarkdownReportTest {
         assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(MarkdownReport.MOST_BYTES);
         assertThat(text)
                 .startsWith("### \u274c Postage, 800 scenarios: 400 pass (no limits), 400 fail (error)\n")
-                .contains(
-                        "- `failed-0`: ",
-                        "\nand 397 more scenarios\n",
-                        "Omitted to fit GitHub's size limit: All other metrics");
+                .contains("- `failed-0`: ", "\nand 397 more scenarios\n", "Left out for brevity: ");
     }
 }

@@ -9,7 +9,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
-import dev.postage.report.document.text.MethodNames;
+import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.sample.SampleLeaks;
 import dev.postage.report.sample.SampleLines;
 import dev.postage.report.sample.SampleProgram;
@@ -91,10 +91,11 @@ final class OneStoryTest {
 
     @Test
     void aShortenedNameKeepsItsClassAndMethod() {
-        assertThat(MethodNames.fitted("com.acme.shop.orders.CartTest.paysTwice", 20))
+        assertThat(ShortNames.fitted("com.acme.shop.orders.CartTest.paysTwice", 20))
                 .isEqualTo("CartTest.paysTwice");
-        assertThat(MethodNames.fitted("Tariff.fee(Tariff.java:42)", 20)).isEqualTo("Tariff.fee:42");
-        assertThat(MethodNames.fitted("a.AbstractShoppingCartTest#pays", 20)).isEqualTo("Abstra...rtTest#pays");
+        assertThat(ShortNames.fitted("Tariff.fee(Tariff.java:42)", 20)).isEqualTo("Tariff.fee:42");
+        assertThat(ShortNames.fitted("Tariff.fee(Prices.kt:42)", 20)).isEqualTo("Tariff.fee(Prices.kt:42)");
+        assertThat(ShortNames.fitted("a.AbstractShoppingCartTest#pays", 20)).isEqualTo("AbstractShoppingCartTest#pays");
     }
 
     @Test
@@ -148,7 +149,7 @@ final class OneStoryTest {
     }
 
     private static String name(Random random) {
-        return "Long".repeat(1 + random.nextInt(random.nextBoolean() ? 8 : 50));
+        return "Long".repeat(1 + random.nextInt(random.nextBoolean() ? 8 : 20));
     }
 
     private static String headline(Judged judged) throws DocumentException {

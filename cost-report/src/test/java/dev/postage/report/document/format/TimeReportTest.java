@@ -64,16 +64,17 @@ final class TimeReportTest {
     }
 
     @Test
-    void shortenedNamesStayDifferent() throws Exception {
+    void longNamesGetALineOfTheirOwn() throws Exception {
         Judge judge = Judge.withoutBaseline();
         String name = "io.netty.util.concurrent.ScheduleFutureTaskBenchmark#schedule%sLotsOutsideLoop[num=100000]";
         ReportDocument report = report(
                 judge.judge(copying(320).cost(name.formatted("")), List.of()),
                 judge.judge(copying(320).cost(name.formatted("Cancel")), List.of()));
 
-        assertThat(TerminalReport.render(report, false).lines().filter(line -> line.contains(" 320 ns ")))
-                .hasSize(2)
-                .doesNotHaveDuplicates();
+        assertThat(TerminalReport.render(report, false))
+                .contains(
+                        "\nScheduleFutureTaskBenchmark#scheduleLotsOutsideLoop[num=100000]\n",
+                        "#scheduleCancelLotsOutsideLoop[num=100000]\n");
     }
 
     @Test

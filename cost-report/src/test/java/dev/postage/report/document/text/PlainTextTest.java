@@ -15,9 +15,16 @@ final class PlainTextTest {
     @Test
     void longTextLosesItsMiddle() {
         assertThat(PlainText.shortened("abcdefghijkl", 12)).isEqualTo("abcdefghijkl");
-        assertThat(PlainText.shortened("abcdefghijklm", 12)).isEqualTo("abcde...jklm");
+        assertThat(PlainText.shortened("abcde fg hijk", 12)).isEqualTo("abcde...hijk");
         assertThat(PlainText.width(PlainText.shortened("\u65e5\u672c".repeat(9), 12)))
                 .isLessThanOrEqualTo(12);
+    }
+
+    @Test
+    void aTextLosesWholeWordsAndNumbers() {
+        assertThat(PlainText.shortened("OPTIONS /customers/{id}/orders/{order}", 20))
+                .isEqualTo("OPTIONS /.../{order}");
+        assertThat(PlainText.shortened("it has fallen by -1,234,567.8", 24)).isEqualTo("it has fallen by ...");
     }
 
     @Test

@@ -3,7 +3,10 @@ package dev.postage.report.launch.classpath;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,5 +76,47 @@ final class SourceFilesTest {
         files.text("settings.gradle", "");
         assertThat(new SourceFiles(module, Map.of()).find("shop.Tariff", "Tariff.java"))
                 .contains(TARIFF);
+    }
+
+    @Test
+    void onlyADeclarationGivesThePackage() throws IOException {
+        files.text("src/Fee.java", "/*\npackage old;\n*/ /** Fees. */ package shop; class Fee {}");
+        files.text("src/Main.java", "class Main { String text = \"\"\"\n package shop;\n \"\"\"; }");
+
+        assertThat(find(".", "shop.Fee", "Fee.java")).contains("src/Fee.java");
+        assertThat(find(".", "old.Fee", "Fee.java")).isEmpty();
+        assertThat(find(".", "Main", "Main.java")).contains("src/Main.java");
+    }
+
+    @Test
+    void findsGeneratedSourcesUnlessSomeoneWroteTheFile() throws IOException {
+        files.text("core/target/generated-sources/delombok/shop/Tariff.java", "package shop;");
+        files.text("core/target/generated-sources/annotations/shop/MapperImpl.java", "package shop;");
+        files.text("web/build/generated/sources/java/main/web/build/Api.java", "package web.build;");
+
+        assertThat(find(".", "shop.Tariff", "Tariff.java")).contains(TARIFF);
+        assertThat(find(".", "shop.MapperImpl", "MapperImpl.java")).isPresent();
+        assertThat(find(".", "web.build.Api", "Api.java")).isPresent();
+    }
+
+    @Test
+    void anInlineFunctionFromAnotherPackageKeepsItsOwnFile() throws IOException {
+        files.text("orders/Checks.kt", "package acme.orders");
+        files.text("rules/Checks.kt", "package acme.rules");
+        String copy = "acme.orders.ChecksKt$special$$inlined$rule$1";
+
+        assertThat(find(".", copy, "Checks.kt")).contains("orders/Checks.kt");
+        assertThat(find(".", copy, "acme/rules/Checks.kt")).contains("rules/Checks.kt");
+    }
+
+    @Test
+    void readsLatin1AndUtf8() throws IOException {
+        String line = "class Fee {} // pr\u00fcfen";
+        for (Charset charset : List.of(StandardCharsets.ISO_8859_1, StandardCharsets.UTF_8)) {
+            files.write("Fee.java", line.getBytes(charset));
+
+            assertThat(new SourceFiles(files.root(), Map.of()).lines("Fee", "Fee.java"))
+                    .containsExactly(line);
+        }
     }
 }

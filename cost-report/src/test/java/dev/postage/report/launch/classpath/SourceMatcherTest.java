@@ -2,7 +2,9 @@ package dev.postage.report.launch.classpath;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.files.SourceText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -106,11 +108,19 @@ final class SourceMatcherTest {
     }
 
     @Test
-    void aClassThatKotlinCopiedFromAnInlineFunctionHasNoSource() {
-        SourceMatcher sources = new SourceMatcher(ClassPath.of(List.of("Main"), folder));
+    void aMultiReleaseJarHasTheSourceOfTheVersionThatRuns() throws IOException {
+        String newer = "src/main/java11/shop/Tariff.java";
+        String text = TEXT.replace("-> 0", "-> 11");
+        new Layout(folder).text(newer, text);
+        age(newer, 60);
+        run("javac", "-proc:none", "-d", folder + "/target/classes/META-INF/versions/11", folder + "/" + newer);
+        run("jar", "cf", folder + "/app.jar", "-C", folder + "/target/classes", ".");
 
-        assertThat(sources.of("shop.FeesKt$fee$$inlined$sortedBy$1", "Comparisons.kt")
-                        .problem())
-                .contains("Kotlin generated this class from an inline function in Comparisons.kt.");
+        assertThat(problem("-cp", "target/classes", "Main")).isEmpty();
+        assertThat(new SourceMatcher(ClassPath.of(List.of("-jar", "app.jar"), folder))
+                        .of("shop.Tariff", "Tariff.java")
+                        .digest())
+                .contains(SourceText.of(newer, text.getBytes(StandardCharsets.UTF_8))
+                        .digest());
     }
 }

@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 
 /** The table of what each changed method costs, with the notices and the advice on them. */
 public final class ChangedMethodSections {
-    private static final int ROWS_IN_TERMINAL = 4;
-    private static final int ROWS_IN_PAGE = 10;
     private static final int MAX_NAMED = 3;
     private static final Text NOTICE = Text.of("notice").in(Tone.WARNING);
 
@@ -59,36 +57,24 @@ public final class ChangedMethodSections {
                 .toList();
     }
 
-    /** A page opens with the table. In a terminal, a failure comes first. */
-    public List<Section> sections(boolean page) {
-        int most = page ? ROWS_IN_PAGE : ROWS_IN_TERMINAL;
-        Content brief = new Content();
-        if (!measured.isEmpty()) {
-            brief.add(table(measured.stream().limit(most).toList(), 1));
-        }
-        if (measured.size() > most) {
-            brief.paragraph(Content.andMore(measured.size() - most, Content.CHANGED_METHOD));
-        }
-        List<Text> sentences = measured.stream().flatMap(this::sentences).toList();
-        brief.items(sentences.stream().limit(most).toList());
-        if (sentences.size() > most) {
-            brief.paragraph(Content.andMore(sentences.size() - most, "finding"));
-        }
-        brief.items(Tone.WARNING, unmeasured());
-        Content rest = new Content();
-        if (measured.size() > most
-                || measured.stream().anyMatch(method -> method.costs().size() > 1)) {
-            rest.add(table(measured, Integer.MAX_VALUE));
-        }
-        rest.items(sentences.stream().skip(most).toList());
-        boolean opens = page || report.exitCode() == 0 || measured.stream().anyMatch(ChangedMethod::fails);
+    /** The table opens the report, unless something else fails it. */
+    public List<Section> sections() {
+        Content brief = measured.isEmpty() ? new Content() : new Content().add(table(1));
+        brief.items("finding", measured.stream().flatMap(this::sentences).toList())
+                .items(Tone.WARNING, unmeasured());
+        Content rest = measured.stream().anyMatch(method -> method.costs().size() > 1)
+                ? new Content().add(table(Integer.MAX_VALUE))
+                : new Content();
+        boolean opens = report.exitCode() == 0 || measured.stream().anyMatch(ChangedMethod::fails);
         return List.of(
                 brief.toUntitledSection("What the changed methods cost", opens ? Prominence.OPENING : Prominence.LEAD),
-                rest.toSection("All changed methods", Tone.STRONG, Prominence.DETAIL));
+                rest.toSection("The changed methods in each scenario", Tone.STRONG, Prominence.DETAIL));
     }
 
-    private Table table(List<ChangedMethod> methods, int costsOfEach) {
-        boolean inTests = methods.stream()
+    private Table table(int costsOfEach) {
+        Map<String, Long> overloads = ChangedMethod.in(report).stream()
+                .collect(Collectors.groupingBy(ChangedMethod::cause, Collectors.counting()));
+        boolean inTests = measured.stream()
                 .flatMap(method -> method.costs().stream().limit(costsOfEach))
                 .allMatch(cost -> cost.in().equals(MethodWorkload.TESTS));
         Table table = Table.light().listing(Content.CHANGED_METHOD);
@@ -96,11 +82,13 @@ public final class ChangedMethodSections {
                 .text(Content.CHANGED_METHOD, "in")
                 .numbers("calls", "instructions/call", "objects/call", "SQL/call", "total")
                 .text("");
-        for (ChangedMethod method : methods) {
+        for (ChangedMethod method : measured) {
+            ChangedMethodWords words = new ChangedMethodWords(method);
+            String name = overloads.get(method.cause()) > 1 ? words.withParameters() : words.name();
             method.costs().stream()
                     .limit(costsOfEach)
                     .forEach(cost -> table.row()
-                            .add(Cell.code(new ChangedMethodWords(method).name()))
+                            .add(Cell.code(name))
                             .text(inTests ? "" : cost.in())
                             .numbers(
                                     ChangedMethodWords.bothSides(cost, side -> Numbers.whole(side.calls())),
@@ -108,8 +96,7 @@ public final class ChangedMethodSections {
                                     perCall(cost, ChangedMethod.Totals::objects),
                                     perCall(cost, ChangedMethod.Totals::sqlStatements)
                                             .replaceFirst("^0$", ""))
-                            .add(Cell.number(ChangedMethodWords.change(cost))
-                                    .in(cost.percent() < 0 ? Tone.IMPROVED : Tone.PLAIN))
+                            .add(Cell.number(words.change(cost)).in(cost.percent() < 0 ? Tone.IMPROVED : Tone.PLAIN))
                             .add(Cell.text(cost.moved() ? Text.of("moved") : mark(method, cost))));
         }
         return table.withoutEmptyColumns();

@@ -38,12 +38,14 @@ public final class ComparisonSection {
                         || report.measured().stream().anyMatch(measured -> hasChanged(report, measured)));
     }
 
-    /** An upgrade shows every scenario; any other comparison shows those that changed, and names the rest. */
+    /** Shows the metrics that changed, and names the scenarios in which none did. */
     public static Section of(ReportDocument report, Prominence prominence) {
         boolean upgrade = report.upgrade().isPresent();
         Map<Boolean, List<Measured>> byShown = report.measured().stream()
                 .filter(measured -> measured.before().isPresent())
-                .collect(Collectors.partitioningBy(measured -> upgrade || hasChanged(report, measured)));
+                .collect(Collectors.partitioningBy(
+                        measured -> !changedMetrics(measured).isEmpty()
+                                && ((upgrade && report.measured().size() == 1) || hasChanged(report, measured))));
         Content content = new Content().labelled("", table(byShown.get(true), !upgrade, Sides.now(report)));
 
         List<Measured> unchanged = byShown.get(false);
@@ -77,13 +79,22 @@ public final class ComparisonSection {
                     .then(measured.certainty().exact() ? "" : " (" + ExactnessFormatter.withSpread(measured) + ")")
                     .then(withVerdict ? ": " + VerdictFormatter.withMovement(measured) : "");
             table.row().add(Cell.text(name).spanning(table.header().columns()));
-            List<MetricId> notable = MetricFormatter.comparedInReport(measured);
-            MetricFormatter.primaryAnd(
-                            MetricFormatter.compared(measured),
-                            metric -> notable.contains(metric) || metric.type().isTime())
-                    .forEach(metric -> addRow(table, measured, metric));
+            changedMetrics(measured).forEach(metric -> addRow(table, measured, metric));
         }
         return table;
+    }
+
+    private static List<MetricId> changedMetrics(Measured measured) {
+        List<MetricId> notable = MetricFormatter.comparedInReport(measured);
+        return MetricFormatter.primaryAnd(
+                        MetricFormatter.compared(measured),
+                        metric -> notable.contains(metric) || metric.type().isTime())
+                .stream()
+                .filter(metric -> measured.steady()
+                                .of(metric)
+                                .compareTo(measured.before().orElseThrow().of(metric))
+                        != 0)
+                .toList();
     }
 
     private static void addRow(Table table, Measured measured, MetricId metric) {
@@ -93,10 +104,6 @@ public final class ComparisonSection {
         Table.Row row = table.row()
                 .text("  " + MetricWords.scaledName(metric))
                 .numbers(Cells.cost(metric, before), Cells.cost(metric, now));
-        if (more.difference() == 0) {
-            row.numbers("none", "");
-            return;
-        }
         boolean appeared = before.difference() == 0 && metric.type().isBuiltIn();
         String growth = appeared ? "new" : MetricWords.growth(metric, now, before);
         row.numbers(
@@ -112,7 +119,7 @@ public final class ComparisonSection {
         String which = scenarios.size() <= MAX_NAMED
                 ? scenarios.stream().map(Measured::name).collect(Collectors.joining(", "))
                 : PlainText.counted(scenarios.size(), all ? "scenario" : "other scenario");
-        return "Nothing has changed in " + which + (varies ? " beyond its usual variation." : ".");
+        return "The cost has not changed in " + which + (varies ? " beyond its usual variation." : ".");
     }
 
     private static String baselines(List<Measured> scenarios) {

@@ -37,6 +37,13 @@ public final class UpgradeSections {
                 .toSection("Jars that differ", Tone.STRONG, Prominence.DETAIL);
     }
 
+    /** The notes on how the two sides were measured. */
+    public static Section background(ReportDocument report) {
+        return new Content()
+                .items(Tone.FAINT, report.upgrade().map(Upgrade::background).orElse(List.of()))
+                .toUntitledSection("How the sides were compared", Prominence.DETAIL);
+    }
+
     /** The methods that became cheaper, because a broken limit names only those that grew. */
     public static Section shrunk(ReportDocument report) {
         Content content = new Content();
@@ -62,6 +69,7 @@ public final class UpgradeSections {
     public static List<String> warnings(ReportDocument report) {
         Upgrade upgrade = report.upgrade().orElse(new Upgrade(List.of(), List.of()));
         List<String> warnings = new ArrayList<>(upgrade.notes());
+        warnings.removeAll(upgrade.background());
         if (Sides.newLibraryVersion(report).isEmpty() && !upgrade.jars().isEmpty()) {
             warnings.add("Jars that differ: "
                     + PlainText.abridged(

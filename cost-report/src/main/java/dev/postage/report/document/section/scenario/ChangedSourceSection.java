@@ -62,9 +62,10 @@ public record ChangedSourceSection(ReportDocument report, Optional<Function<Stri
                 .filter(line -> code.containsKey(line.line()) || line.runs() > 0)
                 .forEach(line -> rows.put(line.line(), row(method, line, Optional.ofNullable(code.get(line.line())))));
         return new Listings.Listing(
+                method.code().className(),
                 id,
-                method.code().className().replaceFirst(".*\\.", "") + "." + name + ": "
-                        + ChangedMethodWords.change(method.costs().get(0)),
+                SourceIndex.title(method.code().className(), name) + ": "
+                        + new ChangedMethodWords(method).change(method.costs().get(0)),
                 text.map(SourceText::path).orElse(file),
                 text.isPresent() || files.isEmpty()
                         ? ""

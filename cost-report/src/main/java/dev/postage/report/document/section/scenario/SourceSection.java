@@ -195,8 +195,9 @@ public final class SourceSection {
                             notes(subject, here)));
         }
         return new Listings.Listing(
+                method.className(),
                 id,
-                method.className().replaceFirst(".*\\.", "") + "." + method.method(),
+                SourceIndex.title(method.className(), method.method()),
                 text.map(SourceText::path).orElse(method.file()),
                 text.isPresent() || files.isEmpty() ? "" : "The source is not shown: " + missing,
                 subject.metrics().stream().map(MetricWords::scaledName).toList(),

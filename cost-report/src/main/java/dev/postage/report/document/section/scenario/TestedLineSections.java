@@ -18,6 +18,7 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.table.ItemTables;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.Savings;
+import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,7 +103,8 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                 .forEach(waste -> remarks.addAll(Savings.sentences(waste, new Counts(lines.instructions(), 0, 0))));
         Tone tone = remarks.isEmpty() ? Tone.FAINT : Tone.WARNING;
         if (2 * line.inTopRow() > instructions && suite.tests().size() > 1) {
-            remarks.add((line.inTopRow() == instructions ? "Only in " : "Mostly in ") + shortName(line.topRow()) + ".");
+            remarks.add((line.inTopRow() == instructions ? "Only in " : "Mostly in ")
+                    + ShortNames.withoutPackage(line.topRow()) + ".");
         }
         Savings.inLines(remarks, ExpensiveLines.ADVICE_WIDTH)
                 .forEach(text -> table.row()
@@ -112,10 +114,6 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
 
     private long percent(Line line) {
         return Math.round(100.0 * line.cost().counts().instructions() / Math.max(1, lines.instructions()));
-    }
-
-    private static String shortName(String row) {
-        return row.replaceFirst("^([a-z_][a-z0-9_]*\\.)+(?=[A-Z])", "");
     }
 
     /**
@@ -135,7 +133,7 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                 .filter(each -> listed.add(each.statement.item()))
                 .forEach(each -> table.row()
                         .numbers(Numbers.brief(Numbers.value(each.statement.mean())))
-                        .add(Cell.code(shortName(each.row.name())))
+                        .add(Cell.code(ShortNames.withoutPackage(each.row.name())))
                         .add(new ItemTables(all)
                                 .name(ItemCost.of(
                                         each.statement.metric(), each.statement.item(), each.statement.mean()))));

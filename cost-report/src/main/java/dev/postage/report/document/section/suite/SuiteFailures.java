@@ -1,6 +1,7 @@
 package dev.postage.report.document.section.suite;
 
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
@@ -21,6 +22,7 @@ import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.Headline;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Severity;
@@ -105,19 +107,22 @@ public final class SuiteFailures {
                         .isPresent())
                 .min(Comparator.comparingInt((TestSuite.Check check) ->
                                 Severity.rank(check.measure().id()))
-                        .thenComparing(check -> !isMoreWork(check))
+                        .thenComparing(SuiteFailures::isFromZero)
                         .thenComparing(SuiteTables.LARGEST_CHANGE_FIRST))
-                .map(check -> "at worst "
-                        + (isMoreWork(check)
-                                ? Headline.work(check.actual(), check.baseline())
-                                : MetricWords.change(
-                                        check.measure().id(), check.baseline().orElseThrow(), check.actual())))
+                .map(check -> "at worst " + growth(check))
                 .orElse("");
     }
 
-    private static boolean isMoreWork(TestSuite.Check check) {
-        return check.measure().id() == Metric.INSTRUCTIONS
-                && check.baseline().orElseThrow().difference() > 0;
+    /** Queries and waits are few, so their numbers say more than a factor does. */
+    private static String growth(TestSuite.Check check) {
+        MetricId metric = check.measure().id();
+        return Severity.rank(metric) == Severity.rank(Metric.INSTRUCTIONS) && !isFromZero(check)
+                ? Headline.growth(metric, check.actual(), check.baseline())
+                : MetricWords.change(check.measure().id(), check.baseline().orElseThrow(), check.actual());
+    }
+
+    private static boolean isFromZero(TestSuite.Check check) {
+        return check.baseline().orElseThrow().difference() <= 0;
     }
 
     /** How many different causes fail the suites. All failures without a known cause count as one. */
@@ -192,7 +197,8 @@ public final class SuiteFailures {
                 .collect(Collectors.groupingBy(
                         other -> adding ? "Also adding work" : relation(other, cause.code()),
                         LinkedHashMap::new,
-                        Collectors.mapping(CauseFormatter::name, Collectors.toList())));
+                        Collectors.mapping(
+                                other -> ShortNames.withoutPackage(CauseFormatter.name(other)), Collectors.toList())));
         Content content = new Content();
         names.forEach((relation, all) ->
                 content.paragraph(relation + ": " + PlainText.abridged(all, ", ", MAX_ALTERNATIVES, "change")));

@@ -49,11 +49,7 @@ final class SuiteMetrics {
             return new Content();
         }
         Table table = Table.light();
-        table.header()
-                .text(
-                        SuiteTables.heading(
-                                tests.stream().map(test -> test.method().descriptor())),
-                        "also per run");
+        table.header().text(SuiteTables.heading(tests.stream().map(TestSuite.Test::kind)), "also per run");
         tests.stream().limit(all ? tests.size() : MAX_TESTS).forEach(test -> addRow(table, test));
         Content content = new Content().gap().add(table);
         int more = tests.size() - table.rows().size();

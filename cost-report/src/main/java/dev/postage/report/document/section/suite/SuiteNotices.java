@@ -11,6 +11,7 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.ShortNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -103,7 +104,7 @@ public final class SuiteNotices {
                 .min(SuiteTables.LARGEST_CHANGE_FIRST)
                 .flatMap(check -> check.baseline()
                         .map(before -> ": " + MetricWords.change(check.measure().id(), before, check.actual()) + " in "
-                                + check.name()))
+                                + ShortNames.withoutPackage(check.name())))
                 .orElse("");
     }
 }

@@ -42,7 +42,7 @@ public final class SuiteSections {
         int most = verbosity.maxTests();
         List<Section> sections = new ArrayList<>(new RequestSections(suite, tables).sections(costs, most));
         // the background of a test JVM is mostly its brokers and its build tool
-        Prominence whole = hasTests() && !verbosity.allTests() ? Prominence.DETAIL : costs;
+        Prominence whole = hasTests() && !verbosity.allTests() ? Prominence.LISTING : costs;
         suite.process()
                 .ifPresent(process -> sections.add(
                         ProcessSection.of(suite, process, whole, verbosity.allTests() || verbosity.verbose())));
@@ -56,7 +56,7 @@ public final class SuiteSections {
 
     private List<Section> tests(Prominence costs, Verbosity verbosity, int maxTests, boolean withRest) {
         Content top = new Content();
-        Optional<Content> rest = Optional.of(new Content()).filter(any -> withRest);
+        Optional<Content> rest = withRest ? Optional.of(new Content()) : Optional.empty();
         if (hasTests()) {
             addCosts(MetricId.standard(), maxTests, top, rest);
         }
@@ -66,24 +66,20 @@ public final class SuiteSections {
 
         Prominence details = verbosity.allTests() ? Prominence.LEAD : Prominence.DETAIL;
         return List.of(
-                top.toSection(
-                                suite.withLabel(
-                                        suite.process().isEmpty()
-                                                ? "Tests and listeners"
-                                                : hasTests() ? "Tests" : "Calls"),
-                                Tone.STRONG,
-                                costs)
+                top.toSection(suite.withLabel(hasTests() ? "Tests" : "Calls"), Tone.STRONG, costs)
                         .withRemark("per run, " + tables.measuredIn()),
                 new SuiteMetrics(suite, tables)
                         .table(complete)
                         .add(statements.mostFrequent())
-                        .toUntitledSection(suite.withLabel("Other metrics"), details),
+                        .toUntitledSection(
+                                suite.withLabel("Other metrics"),
+                                verbosity.allTests() ? Prominence.LEAD : Prominence.LISTING),
                 waived().toSection(suite.withLabel("Growth that does not fail"), Tone.WARNING, details),
                 new Content()
                         .items(Tone.FAINT, explanations())
-                        .toUntitledSection(suite.withLabel("How tests are counted"), Prominence.DETAIL),
+                        .toUntitledSection(suite.withLabel("How tests are counted"), Prominence.LISTING),
                 rest.orElseGet(Content::new)
-                        .toSection(suite.withLabel("Cheaper tests"), Tone.STRONG, Prominence.REFERENCE));
+                        .toSection(suite.withLabel("The other tests"), Tone.STRONG, Prominence.REFERENCE));
     }
 
     /** The tests whose default limits are waived, by reason. */
@@ -99,8 +95,7 @@ public final class SuiteSections {
         return content.isEmpty()
                 ? content
                 : content.paragraph(
-                        "Postage does not compare resources or settings of the main code. To fail on growth whatever its"
-                                + " cause, set a limit such as '*:instructions<=+50%'.");
+                        "To fail on growth whatever its cause, set a limit such as '*:instructions<=+50%'.");
     }
 
     private void addCosts(List<MetricId> metrics, int maxTests, Content top, Optional<Content> rest) {
@@ -108,7 +103,7 @@ public final class SuiteSections {
                 .filter(test -> test.request().isEmpty() || !(metrics.get(0) instanceof Metric))
                 .toList();
         if (tests.isEmpty()) {
-            top.gap().paragraph(metrics.get(0).displayName() + " is 0 in every test and listener.");
+            top.gap().paragraph(metrics.get(0).displayName() + " is 0 in every test.");
             return;
         }
         Table table = tables.costs(tests.subList(0, Math.min(maxTests, tests.size())), metrics);

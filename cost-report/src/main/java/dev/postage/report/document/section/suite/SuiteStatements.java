@@ -78,10 +78,7 @@ record SuiteStatements(TestSuite suite, SuiteTables tables, boolean complete) {
         Table table = Table.light();
         table.header()
                 .numbers(compared ? new String[] {"baseline", "now"} : new String[] {"count"})
-                .text(
-                        SuiteTables.heading(
-                                rows.stream().map(row -> row.test().method().descriptor())),
-                        "statement");
+                .text(SuiteTables.heading(rows.stream().map(row -> row.test().kind())), "statement");
         rows.forEach(row -> addRow(table.row(), row, compared));
         return table;
     }

@@ -16,7 +16,6 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.VerdictFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -30,7 +29,7 @@ public final class SuiteSummary {
     /** A row for each suite; empty unless there are several. */
     public static Section table(List<TestSuite> suites, Prominence prominence) {
         Table table = Table.ruled();
-        table.header().text("suite").numbers("tests and listeners").text("verdict");
+        table.header().text("suite").numbers("tests").text("verdict");
         suites.forEach(suite -> table.row()
                 .add(Cell.code(suite.label().orElse("")))
                 .numbers(Numbers.whole(suite.tests().size()))
@@ -39,31 +38,24 @@ public final class SuiteSummary {
                 .toSection("Test suites", Tone.STRONG, prominence);
     }
 
-    /** For example {@code 5 tests and listeners: 4 pass, 1 fail}. */
+    /** For example {@code 5 tests: 4 pass, 1 fail}. */
     public static String of(List<TestSuite> suites) {
-        String subject = subject(suites);
-        return (suites.size() == 1 ? suites.get(0).withLabel(subject) : subject + " in " + suites.size() + " suites")
-                + ": " + verdict(suites);
+        return subject(suites) + (suites.size() == 1 ? "" : " in " + suites.size() + " suites") + ": "
+                + verdict(suites);
     }
 
     private static String subject(List<TestSuite> suites) {
         Map<RowKind, Long> rows = suites.stream()
                 .flatMap(suite -> suite.tests().stream())
-                .collect(Collectors.groupingBy(
-                        test -> test.request().map(TestSuite.Request::kind).orElse(RowKind.TEST),
-                        TreeMap::new,
-                        Collectors.counting()));
-        if (rows.containsKey(RowKind.ENDPOINT) || rows.containsKey(RowKind.JOB)) {
-            return PlainText.enumerated(rows.entrySet().stream()
-                    .map(kind -> PlainText.counted(
-                            kind.getValue(), kind.getKey().name().toLowerCase(Locale.ROOT)))
-                    .toList());
-        }
-        int tests = sum(suites, suite -> suite.tests().size());
-        return tests == 1 ? "1 test or listener" : Numbers.whole(tests) + " tests and listeners";
+                .collect(Collectors.groupingBy(TestSuite.Test::kind, TreeMap::new, Collectors.counting()));
+        return rows.isEmpty()
+                ? "0 tests"
+                : PlainText.enumerated(rows.entrySet().stream()
+                        .map(kind -> PlainText.counted(kind.getValue(), SuiteTables.noun(kind.getKey())))
+                        .toList());
     }
 
-    public static String verdict(List<TestSuite> suites) {
+    private static String verdict(List<TestSuite> suites) {
         List<String> parts = new ArrayList<>(
                 List.of(VerdictFormatter.sums(suites.stream().flatMap(suite -> Account.of(suite).stream()))));
         addUnlessZero(parts, sum(suites, suite -> suite.leftOut().size()), "more left out");

@@ -4,6 +4,7 @@ import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.document.Amounts;
 import dev.postage.report.document.TestSuite;
@@ -24,6 +25,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -74,9 +76,7 @@ final class SuiteTables {
             table.header().numbers("one-time");
         }
         comparedWith.ifPresent(baseline -> table.header().numbers("vs. " + baseline));
-        table.header()
-                .numbers("runs")
-                .text(heading(tests.stream().map(test -> test.method().descriptor())));
+        table.header().numbers("runs").text(heading(tests.stream().map(Test::kind)));
         for (Test test : tests) {
             Text name = name(test.name(), test.method().descriptor());
             String firstRuns = test.first().runs() == 1 ? ", first run" : ", first runs";
@@ -92,9 +92,13 @@ final class SuiteTables {
         return table;
     }
 
-    /** The heading of a column of names, given their descriptors. An endpoint is no method, and has none. */
-    static String heading(Stream<String> descriptors) {
-        return descriptors.anyMatch(String::isEmpty) ? "request or test" : "test or listener";
+    /** The heading of a column of names: {@code test or endpoint}. */
+    static String heading(Stream<RowKind> kinds) {
+        return kinds.distinct().sorted().map(SuiteTables::noun).collect(Collectors.joining(" or "));
+    }
+
+    static String noun(RowKind kind) {
+        return kind.name().toLowerCase(Locale.ROOT);
     }
 
     String measuredIn() {
@@ -152,15 +156,23 @@ final class SuiteTables {
     /**
      * A checked limit, with the name of its test as a table shows it.
      *
-     * @param leads whether it is on a request's SQL statements or other operations, which explain its other growth
+     * @param kind of its row
      */
-    record CheckRow(Text test, TestSuite.Check check, boolean leads) {}
+    record CheckRow(Text test, TestSuite.Check check, RowKind kind) {
+
+        /** Whether it is on a request's SQL statements or other operations, which explain its other growth. */
+        boolean leads() {
+            return kind != RowKind.TEST
+                    && SuiteLimits.isOperation(check.measure().id());
+        }
+    }
 
     CheckRow row(TestSuite.Check check, String afterName) {
-        boolean leads = SuiteLimits.isOperation(check.measure().id())
-                && byName.getOrDefault(check.name(), List.of()).stream()
-                        .anyMatch(test -> test.request().isPresent());
-        return new CheckRow(name(check.name(), check.descriptor()).then(afterName), check, leads);
+        RowKind kind = byName.getOrDefault(check.name(), List.of()).stream()
+                .map(Test::kind)
+                .max(Comparator.naturalOrder())
+                .orElse(RowKind.TEST);
+        return new CheckRow(name(check.name(), check.descriptor()).then(afterName), check, kind);
     }
 
     /** How much the rows have grown together, for ranking their causes. A count that was zero weighs as much as a hundredfold growth. */
@@ -183,7 +195,7 @@ final class SuiteTables {
                                 ? Content.BROKEN_LIMIT
                                 : "count");
         table.header()
-                .text(heading(rows.stream().map(row -> row.check().descriptor())), "per run")
+                .text(heading(rows.stream().map(CheckRow::kind)), "per run")
                 .numbers("before", "now", "change", "limit");
         for (CheckRow each : ranked(rows)) {
             TestSuite.Check check = each.check();

@@ -42,17 +42,20 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
         notes.addAll(0, growth(true));
         notes.addAll(serviceWarnings());
         notes.addAll(countingWarnings());
-        notes.addAll(growth(false));
-        addList(
-                notes,
-                "test",
-                "Not checked, because their code, data or outcome has changed: %s.",
-                editedWithoutGrowth());
-        addList(
-                notes,
-                "test",
-                "In the baseline, but did not run: %s.",
-                suite.checked().absent());
+        if (!upgrade) {
+            // between commits, the last line counts these tests, and there is no baseline to save
+            notes.addAll(growth(false));
+            addList(
+                    notes,
+                    "test",
+                    "Not checked, because their code, data or outcome has changed: %s.",
+                    editedWithoutGrowth());
+            addList(
+                    notes,
+                    "test",
+                    "In the baseline, but did not run: %s.",
+                    suite.checked().absent());
+        }
         return notes.stream()
                 .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
                 .toList();
@@ -60,8 +63,10 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
 
     /** The notes on waived growth. Those about a test that was not checked must survive on a full screen. */
     private List<String> growth(boolean unchecked) {
-        Set<String> names =
-                suite.checked().notChecked().stream().map(Checked.Row::name).collect(Collectors.toSet());
+        Set<String> names = suite.checked().notChecked().stream()
+                .filter(row -> !upgrade || row.reason() == Unchecked.WAIVED)
+                .map(Checked.Row::name)
+                .collect(Collectors.toSet());
         List<String> notes = new ArrayList<>();
         List<String> failing = checked(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
         waivedByReason().forEach((reason, waived) -> {
@@ -194,7 +199,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 "test",
                 "Ended with an exception, so the counts may be incomplete: %s.",
                 names(test -> test.endedByException() > 0
-                        && (!upgrade || suite.checked().conclusive())
+                        && !upgrade
                         && test.expectsException().isEmpty()
                         && test.request().filter(TestSuite.Request::failed).isEmpty()));
         addList(
@@ -247,8 +252,9 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
         addList(
                 notes,
                 "test",
-                "Not in the baseline, so growth was not checked: %s.",
+                "Not in the baseline, so growth was not checked: %s. To add them, save it again.",
                 suite.limits(Outcome.UNCHECKED).stream()
+                        .filter(check -> !upgrade)
                         .filter(check -> !baseline.missingMetrics()
                                 .contains(check.measure().id()))
                         .map(TestSuite.Check::name)

@@ -20,8 +20,8 @@ public record Sides(String before, String now) {
     static final Sides UNNAMED = new Sides("baseline", "now");
 
     public Sides {
-        before = PlainText.shortened(before, MAX_WIDTH);
-        now = PlainText.shortened(now, MAX_WIDTH);
+        before = PlainText.width(before) <= MAX_WIDTH ? before : "before";
+        now = PlainText.width(now) <= MAX_WIDTH ? now : "now";
     }
 
     public static Sides of(ReportDocument report, Measured measured) {

@@ -1,0 +1,142 @@
+package dev.postage.report.document.format;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.MeasuredPlaces;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What a reviewer gets to read about two commits of a project with 300 tests. */
+final class ShortAnswerTest {
+    private static final int TESTS = 300;
+
+    private static final String SUITE = """
+            {"schema": 1, "exitCode": %d, "unit": "instructions outside intrinsics", "jvms": 1, "conditions": {},
+             "points": [%s], "limits": [%s], "causes": [%s], "baseline": {"name": "main", "obstacles": {}},
+             "failedClasses": [], "unfinishedFiles": [], "account": {"conclusive": true, "required": false,
+             "notChecked": [{"name": "shop.TillTest.t0", "descriptor": "()V", "reason": "new"}], "changedMethods": [%s]}}
+            """;
+
+    private static final String TEST = """
+            {"name": "shop.TillTest.t#", "class": "shop.TillTest", "method": "t#", "descriptor": "()V", "endedByException": 0,
+             "first": {"runs": 1, "total": COST, "lowest": COST, "highest": COST}}
+            """.replace("COST", "{\"instructions\": 100, \"blocks\": 100, \"bytes\": 100}");
+
+    private static final String LIMIT = """
+            {"name": "shop.TillTest.t#", "descriptor": "()V", "measure": "%s", "outcome": "%s",
+             "actual": {"difference": %d, "messages": 1}, "baseline": ONE, "allowed": ONE}
+            """.replace("ONE", "{\"difference\": 100, \"messages\": 1}");
+
+    private static final String CODE = """
+            {"kind": "%s", "class": "%s", "method": "%s", "descriptor": "%s", "file": "Till.java", "line": 3}
+            """;
+
+    private final List<ChangedMethod> methods = new ArrayList<>();
+    private final List<String> account = new ArrayList<>();
+
+    @Test
+    void aNewMethodWithItsTestIsNoProblem() throws Exception {
+        change(CodeChange.Kind.ADDED, "shop.Till", "doubled", "()V", Optional.empty(), 5);
+
+        assertThat(TerminalReport.render(report(false), false)).isEqualTo("""
+                changed method             calls  instructions/call  objects/call  total
+                Till.doubled(Till.java:7)      1                  5             0    new
+
+                300 tests: 299 pass, 1 new; 1 changed method: 1 new (exit code 0)
+                """);
+        assertThat(MarkdownReport.render(report(false)))
+                .startsWith("### \u2705")
+                .doesNotContain("TillTest", "<details>");
+    }
+
+    @Test
+    void manyHarmlessMethodsStillGetAShortAnswer() throws Exception {
+        for (int i = 0; i < 60; i++) {
+            change(CodeChange.Kind.CHANGED, "shop.Till", "method" + i, "()V", Optional.of(100L), 90);
+        }
+        account.add("{\"checked\": false, \"code\": " + CODE.formatted("added", "shop.Till", "unused", "()V") + "}");
+        String text = TerminalReport.render(report(false), false);
+        String comment = MarkdownReport.render(report(false));
+
+        assertThat(text.lines()).hasSizeLessThan(10);
+        assertThat(text)
+                .contains("more changed methods", "no checked test ran it: Till.unused(Till.java:3)", "For details");
+        assertThat(comment.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(2_000);
+        assertThat(comment).contains("Till.method0", "Till.unused", "60 checked, 1 not checked");
+    }
+
+    @Test
+    void aFailureLeadsWithItsWorstGrowthAndHasOneLineForItsCause() throws Exception {
+        change(CodeChange.Kind.CHANGED, "shop.Till", "add", "(I)V", Optional.of(100L), 150);
+        change(CodeChange.Kind.CHANGED, "shop.Till", "add", "(J)V", Optional.of(100L), 100);
+        change(CodeChange.Kind.CHANGED, "shop.Till$24", "read", "()V", Optional.of(100L), 100);
+        String comment = MarkdownReport.render(report(true));
+
+        assertThat(comment.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(6_000);
+        assertThat(comment)
+                .containsSubsequence(
+                        "at worst 9 times the objects",
+                        "`shop.Till.add(Till.java:7)` has changed",
+                        "`Till.add(int):7`",
+                        "`Till.add(long):7`",
+                        "`read(Till.java:7)`")
+                .doesNotContain("Till.java:3", "$24", "t299");
+    }
+
+    private void change(
+            CodeChange.Kind kind, String type, String name, String descriptor, Optional<Long> before, long now) {
+        ChangedMethod.Compared cost = new ChangedMethod.Compared(
+                "tests",
+                before.map(old -> new ChangedMethod.Totals(1, old, 0, 0)),
+                new ChangedMethod.Totals(1, now, 0, 0),
+                false);
+        ChangedCode code = new ChangedCode(
+                kind, type, Optional.of(name), Optional.of(descriptor), Optional.of("Till.java"), Optional.of(7));
+        methods.add(new ChangedMethod(
+                code,
+                List.of(cost),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty()));
+        account.add("{\"checked\": " + before.isPresent() + ", \"code\": "
+                + CODE.formatted(kind == CodeChange.Kind.ADDED ? "added" : "changed", type, name, descriptor) + "}");
+    }
+
+    private ReportDocument report(boolean failing) throws DocumentException {
+        String limits = failing
+                ? LIMIT.formatted("instructions", "broken", 150) + "," + LIMIT.formatted("blocks", "broken", 900)
+                : LIMIT.formatted("instructions", "held", 100);
+        String cause = "{\"code\": " + CODE.formatted("changed", "shop.Till", "add", "(I)V")
+                + ", \"alternatives\": [], \"tests\": ["
+                + forEachTest("{\"name\": \"shop.TillTest.t#\", \"descriptor\": \"()V\"}") + "]}";
+        String json = SUITE.formatted(
+                failing ? 3 : 0,
+                forEachTest(TEST),
+                forEachTest(limits),
+                failing ? cause : "",
+                String.join(",", account));
+        return MeasuredPlaces.applyTo(ReportDocument.merged(Map.of("tests", ReportDocument.read(json)))
+                .of(new Upgrade(List.of(), List.of(), methods)));
+    }
+
+    private static String forEachTest(String json) {
+        return IntStream.range(0, TESTS)
+                .mapToObj(test -> json.replace("#", Integer.toString(test)))
+                .collect(Collectors.joining(","));
+    }
+}
