@@ -42,7 +42,7 @@ class ManualLinksTest {
     }
 
     @Test
-    void theGuideStaysShort() throws IOException {
+    void theGuideAndTheReadmeStayShort() throws IOException {
         long words = 0;
         for (Path page : pages()) {
             if (page.getParent().equals(ROOT.resolve("docs"))) {
@@ -52,7 +52,9 @@ class ManualLinksTest {
                         .count();
             }
         }
-        assertThat(words).as("special cases belong in docs/reference").isBetween(1L, 9_000L);
+        assertThat(words).as("special cases belong in docs/reference").isBetween(1L, 6_000L);
+        assertThat(Files.readString(ROOT.resolve("README.md")).split("\\s+", -1))
+                .hasSizeLessThanOrEqualTo(750);
     }
 
     private static List<Path> pages() throws IOException {

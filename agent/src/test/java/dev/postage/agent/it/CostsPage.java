@@ -15,6 +15,7 @@ final class CostsPage {
 
             Each cost reads `instructions / objects / bytes`: the bytecode instructions executed, the objects and arrays allocated, and
             their size. `+ n` gives the bytes that the JVM allocates itself, for stack traces and implicit exceptions.
+            An empty cell has the same cost as the JDK before it.
 
             A cost covers the statements shown and everything they call, once classes are loaded and calls, reflection and method
             handles are warmed up. It excludes the call and `return` of the enclosing method. Operands such as `seven` are fields,
@@ -41,13 +42,16 @@ final class CostsPage {
 
     private static String row(ConstructFile file, Construct construct, Map<String, Cost> on21) {
         Cost cost = on21.get(file.nameOf(construct));
+        String jdk17 = file.isFor(17) ? cell(construct.cost().on17()) : "-";
+        String jdk21 = cost == null ? "-" : cell(cost);
+        String jdk25 = cell(construct.cost().on25());
         return "| %s | `%s` | %s | %s | %s |%n"
                 .formatted(
                         construct.name(),
                         construct.body().replace("|", "\\|"),
-                        file.isFor(17) ? cell(construct.cost().on17()) : "-",
-                        cost == null ? "-" : cell(cost),
-                        cell(construct.cost().on25()));
+                        jdk17,
+                        jdk21.equals(jdk17) ? "" : jdk21,
+                        jdk25.equals(jdk21) ? "" : jdk25);
     }
 
     private static String cell(Cost cost) {

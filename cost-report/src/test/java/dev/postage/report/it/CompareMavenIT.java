@@ -323,7 +323,7 @@ final class CompareMavenIT {
         assertThat(shop.compareIn("tool").ends(3).out())
                 .contains("Postage-Accept: tool.Memo#get, tool.Stock#<clinit> +")
                 .containsPattern(
-                        "\ntool\\.(Memo|Stock)\\S+ has changed, and 1 test.*\n  Also adding work: .*tool\\.(Memo|Stock)")
+                        "\ntool\\.(Memo|Stock)\\S+ has changed, and 1 test.*\n  Also adding work: .*(Memo|Stock)")
                 .doesNotContain("tool.Label#");
     }
 

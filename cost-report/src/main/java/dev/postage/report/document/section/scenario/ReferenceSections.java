@@ -33,7 +33,7 @@ public final class ReferenceSections {
                                 + " JIT compiler has finished. It leaves out waiting, cache misses and mispredicted branches.")
                 .paragraph(
                         "An exact steady cost is a property of the program: with the same input and the same build of the"
-                                + " JDK, it is the same on every machine and under any load.")
+                                + " JDK on the same kind of processor and system, it is the same under any load.")
                 .toSection("What the numbers mean", Tone.STRONG, Prominence.REFERENCE);
     }
 
