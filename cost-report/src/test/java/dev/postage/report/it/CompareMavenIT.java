@@ -190,7 +190,7 @@ final class CompareMavenIT {
         shop.write("core/src/main/java/Rates.java", shared.formatted(3, 4));
         shop.commit();
         shop.write("core/src/main/java/Rates.java", shared.formatted(3, 5));
-        assertThat(shop.compareIn(".").ends(0).out()).contains("Rates.fee", "0 of 1 changed method");
+        assertThat(shop.compareIn(".").ends(0).out()).contains("Rates.fee", "1 changed method: 1 not checked");
     }
 
     @Test

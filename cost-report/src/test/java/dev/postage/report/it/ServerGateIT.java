@@ -107,7 +107,9 @@ final class ServerGateIT {
                 .ends(0);
 
         assertThat(result.err())
-                .contains("NOT CHECKED on its own: Kiosk.sweep", "ran 1 of 3 changed methods (exit code 0)");
+                .contains(
+                        "NOT CHECKED on its own: Kiosk.sweep",
+                        "3 changed methods: 1 checked, 2 not checked (exit code 0)");
         assertThat(Files.readString(folder.resolve("result.md"))).contains("Kiosk.sweep(Kiosk.java:17)", "sweeper");
         assertThat(new ObjectMapper()
                         .readTree(result.out())

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,8 @@ public record SuiteComparisonNotes(
         String base, SavedSuites before, Optional<CountedSuites> countedBase, CountedSuites now) {
     private static final int MAX_NAMED = 3;
     private static final int MAX_MESSAGE = 200;
+
+    private static final Pattern MISSING_FILE = Pattern.compile("\\b(FileNotFound|NoSuchFile)Exception\\b");
 
     /** What the reader should act on, starting with the most important. */
     public List<String> warnings() {
@@ -71,7 +74,7 @@ public record SuiteComparisonNotes(
                 .toList();
     }
 
-    /** Tests that fail on both sides have a hint of their own. */
+    /** Tests that fail on both sides have a note of their own. */
     private boolean needsTroubleshooting() {
         return !now.troubles().isEmpty()
                 || !before.troubles().isEmpty()
@@ -101,8 +104,14 @@ public record SuiteComparisonNotes(
     private Optional<String> failingOnBothSides() {
         List<ReportedTest> failing =
                 now.failing().stream().filter(before.failing()::contains).toList();
-        return notChecked(failing, " on both sides. If a file that Git ignores is missing, add --include.")
-                .map(sentence -> sentence + " The error is: " + message(failing.get(0)));
+        return notChecked(failing, " on both sides: ")
+                .map(start -> start
+                        + message(failing.get(0))
+                        + (MISSING_FILE
+                                        .matcher(now.outcomes().failures().get(failing.get(0)))
+                                        .find()
+                                ? ". If Git ignores that file, add --include."
+                                : ""));
     }
 
     private static Optional<String> notChecked(List<ReportedTest> failing, String where) {

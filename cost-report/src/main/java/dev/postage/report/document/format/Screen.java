@@ -36,9 +36,7 @@ record Screen(int rows, int parts, Detail detail) {
     /** Omits nothing from a report that fits, and saves rendering all of one that doesn't. */
     static final Screen LARGEST = new Screen(MOST_LINES, MOST_LINES, Detail.WHOLE);
 
-    /** The line that names the base comes on top of these. */
-    private static final int LINES_OF_HARMLESS_CHANGE = 9;
-
+    private static final int LINES_OF_HARMLESS_CHANGE = 10;
     private static final int LINES_OF_FAILURE = 25;
     private static final int LINES_PER_FURTHER_FAILURE = 12;
     private static final int LINES_OF_ENDING = 11;

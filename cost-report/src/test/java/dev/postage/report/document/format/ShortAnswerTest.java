@@ -70,7 +70,7 @@ final class ShortAnswerTest {
         String text = TerminalReport.render(report(false), false);
         String comment = MarkdownReport.render(report(false));
 
-        assertThat(text.lines()).hasSizeLessThan(10);
+        assertThat(text.lines()).hasSizeLessThanOrEqualTo(10);
         assertThat(text)
                 .contains("more changed methods", "no checked test ran it: Till.unused(Till.java:3)", "For details");
         assertThat(comment.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(2_000);

@@ -74,8 +74,9 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
         shown.forEach(line -> addRows(table, line));
         return new Content()
                 .labelled(ExpensiveLines.TITLE + " in the tests" + ExpensiveLines.order(!advised.isEmpty()), table)
-                .explanation("Shares are of what your main code does in the tests, without one-time work."
-                        + " Production may use it differently. 'postage flame' shows where the cost of a call goes.")
+                .explanation(
+                        "Shares are of what your main code does in the tests, without one-time work."
+                                + " Production may use it differently. 'calls' counts a line's main call, and" + " 'per call' is in instructions. 'postage flame' shows where they go.")
                 .toUntitledSection(suite.withLabel(ExpensiveLines.TITLE), Prominence.LEAD);
     }
 
