@@ -42,7 +42,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
         String sums = "1 pass, 1 edited; 2 changed methods: 1 checked, 1 not checked";
 
         assertThat(check(0))
-                .contains(sums, "no checked test ran it: Unused.tax(Main.java:2)", "has changed: SkuTest.two");
+                .contains(sums, "no checked test measured it: Unused.tax(Main.java:2)", "has changed: SkuTest.two");
         assertThat(check(4, "--require-checked", "--json", "x.json")).contains(sums);
         assertThat(run(4, "merge", "x.json").out()).contains(sums);
 

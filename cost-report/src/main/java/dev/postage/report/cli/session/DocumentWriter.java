@@ -138,11 +138,10 @@ public final class DocumentWriter {
     public void print(ReportDocument document, boolean allTests) {
         console.progress().endAll();
         boolean coloured = console.coloured(terminal());
-        String hint = Optional.of(document)
-                .filter(any -> keepsResult)
-                .flatMap(result -> new KeptResults(console).keep(result))
-                .map(id -> "For details, run 'postage report --details " + id + "'. In a build, set "
-                        + Verbosity.VARIABLE + "=true.")
+        // no build plugin compares two sides, so such a reader has the command
+        String inBuild = document.upgrade().isPresent() ? "" : " In a build, set " + Verbosity.VARIABLE + "=true.";
+        String hint = (keepsResult ? new KeptResults(console).keep(document) : Optional.<String>empty())
+                .map(id -> "For details, run 'postage report --details " + id + "'." + inBuild)
                 .orElse(TerminalReport.HINT);
         String whole = showsLines
                 ? TerminalReport.withLines(document, coloured, verbose, hint)

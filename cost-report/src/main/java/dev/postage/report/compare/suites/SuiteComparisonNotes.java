@@ -37,7 +37,7 @@ public record SuiteComparisonNotes(
                                         cutShort.stream())
                                 .map(sentence -> sentence + reason(cutShort.get(0))),
                         needsTroubleshooting() ? troubleshooting() : Optional.<String>empty(),
-                        notChecked(except(before.failing(), now.failing()).toList(), " at " + base + "."),
+                        notChecked(except(before.failing(), now.failing()).toList(), " at " + base + ", but not now."),
                         modules(
                                 "Not compared, because no tests ran at " + base + " in",
                                 except(modulesNow, modulesBefore)

@@ -64,11 +64,17 @@ public final class ChangedMethods {
         List<SavedMethod> before = saved.getOrDefault(SourceNames.stable(type.name()), List.of());
         Set<String> known = before.stream().map(CodeDiff::identity).collect(Collectors.toSet());
         Set<String> names = before.stream().map(SavedMethod::name).collect(Collectors.toSet());
+        Set<String> present = type.methods().stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        // an overload is new if the others of its name are still there
+        Set<String> replaced = before.stream()
+                .filter(each -> !present.contains(CodeDiff.identity(each)))
+                .map(SavedMethod::name)
+                .collect(Collectors.toSet());
         List<CodeChange> changes = type.methods().stream()
                 .filter(method -> !method.lines().isEmpty())
                 .filter(method -> detailed.containsKey(method.key()) || !known.contains(CodeDiff.identity(method)))
                 .filter(method -> existed(method, names) || !departed.contains(CodeDiff.identity(method)))
-                .map(method -> detailed.getOrDefault(method.key(), change(method, names)))
+                .map(method -> detailed.getOrDefault(method.key(), change(method, replaced)))
                 .toList();
         Set<MethodKey> generated = changes.isEmpty() ? Set.of() : GeneratedMethods.in(type);
         return changes.stream().filter(change -> !generated.contains(change.key()));

@@ -26,6 +26,9 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
     private static final int MAX_VISIBLE = 30;
     private static final int MAX_VISIBLE_IN_PROBLEM = Block.Series.FEW;
 
+    /** A name in a monospaced font does not wrap, and a comment is about twice as wide as this many characters. */
+    private static final int MAX_LEADING_NAME = 64;
+
     /** More entries would fill a comment by themselves, and take long to render only to be dropped. */
     private static final int MAX_FOLDED = 1_000;
 
@@ -69,7 +72,7 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
             return capped(series.entries(), series.noun(), entries -> join(entries, this::blocks, "\n"));
         }
         if (block instanceof Table whole) {
-            Table table = whole.withoutEmptyColumns();
+            Table table = whole.withoutEmptyColumns().withNamesLastIfWiderThan(MAX_LEADING_NAME);
             String header = header(table);
             int columns = table.columns();
             List<Table.Row> rows =

@@ -104,9 +104,26 @@ public final class Table implements Block {
         if (header.isEmpty() || !header.cells.get(0).isNumber()) {
             return this;
         }
+        return rotated(1);
+    }
+
+    /** A copy that ends with the names if one is so wide that it would push the numbers out of sight. */
+    public Table withNamesLastIfWiderThan(int characters) {
+        boolean regular = groups.isEmpty()
+                && rows.stream()
+                        .allMatch(row -> row.cells.size() == header.columns() && row.columns() == header.columns());
+        if (header.isEmpty()
+                || !regular
+                || rows.stream().allMatch(row -> row.cells.get(0).text().plain().length() <= characters)) {
+            return this;
+        }
+        return rotated(-1);
+    }
+
+    private Table rotated(int columns) {
         return copy(rows, row -> {
             List<Cell> cells = new ArrayList<>(row.cells);
-            Collections.rotate(cells, 1);
+            Collections.rotate(cells, columns);
             return cells;
         });
     }

@@ -78,8 +78,8 @@ final class AccountNotes {
                 .map(ShortNames::withoutPackage)
                 .toList();
         return Optional.of("Changed, but NOT CHECKED, because "
-                + (ran.containsAll(methods) ? "only new or edited tests" : "no checked test")
-                + (methods.size() == 1 ? " ran it: " : " ran them: ")
+                + (ran.containsAll(methods) ? "only new or edited tests ran" : "no checked test measured")
+                + (methods.size() == 1 ? " it: " : " them: ")
                 + PlainText.abridged(names, "; ", MAX_NAMED, "method") + ".");
     }
 
@@ -113,7 +113,7 @@ final class AccountNotes {
         missingTests(report).forEach(name -> rows.row().add(Cell.code(name)).text("counts are missing"));
         return new Content()
                 .labelled(
-                        "Changed methods that no checked test ran:",
+                        "Changed methods that no checked test measured:",
                         new Content()
                                 .items(methods(report).stream().map(Text::code).toList()))
                 .labelled(

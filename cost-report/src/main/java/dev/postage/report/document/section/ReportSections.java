@@ -78,7 +78,7 @@ public final class ReportSections {
         sections.addAll(lines);
         List<TestedLineSections> tested = TestedLineSections.of(report);
         boolean all = withRest || verbosity.verbose();
-        tested.forEach(suite -> sections.addAll(List.of(suite.lines(all), suite.repeatedStatements(all))));
+        tested.forEach(suite -> sections.addAll(List.of(suite.lines(all, withRest), suite.repeatedStatements(all))));
         sections.add(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING));
         if (!report.hasOnlySuites()) {
             sections.addAll(scenarios(report, flameLinks, verbosity));

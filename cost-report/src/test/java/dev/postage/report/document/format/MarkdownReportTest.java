@@ -5,6 +5,7 @@ import static dev.postage.report.sample.Samples.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Table;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.SampleReports;
 import dev.postage.report.verdict.Failed;
@@ -54,6 +55,17 @@ final class MarkdownReportTest {
         assertThat(MarkdownReport.render(ReportDocument.of(new Report(results, false))))
                 .containsSubsequence(
                         "| `s30` | 42,346.0", "<details><summary>and 2 more scenarios</summary>", "| `s32` | 42,346.0");
+    }
+
+    @Test
+    void aLongNameFollowsItsNumbers() {
+        String name = "x".repeat(65);
+        Table table = Table.light();
+        table.header().text("test").numbers("now");
+        table.row().text(name).numbers("7");
+
+        assertThat(new MarkdownWriter(false).block(table))
+                .isEqualTo("| now | test |\n| --: | :-- |\n| 7 | " + name + " |\n");
     }
 
     @Test

@@ -72,7 +72,8 @@ final class ShortAnswerTest {
 
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(10);
         assertThat(text)
-                .contains("more changed methods", "no checked test ran it: Till.unused(Till.java:3)", "For details");
+                .contains(
+                        "more changed methods", "no checked test measured it: Till.unused(Till.java:3)", "For details");
         assertThat(comment.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(2_000);
         assertThat(comment).contains("Till.method0", "Till.unused", "60 checked, 1 not checked");
     }

@@ -1,10 +1,8 @@
 package dev.postage.report.document.section.scenario;
 
 import dev.postage.report.document.layout.Block;
-import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Listings;
 import dev.postage.report.document.layout.Section;
-import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ public final class SourceIndex {
         if (methods.size() <= MAX_WITHOUT_INDEX) {
             return source;
         }
-        List<Block> content = new ArrayList<>(List.of(table(methods)));
+        List<Block> content = new ArrayList<>(List.of(index(methods)));
         content.addAll(source.content());
         return new Section(source.title(), source.remark(), source.titledInTerminal(), source.prominence(), content);
     }
@@ -48,7 +46,7 @@ public final class SourceIndex {
     }
 
     /** A method that several scenarios show is linked where it comes first. */
-    private static Table table(List<Listings.Listing> methods) {
+    private static Block index(List<Listings.Listing> methods) {
         Map<String, Map<String, Text>> byPackage = new TreeMap<>();
         for (Listings.Listing method : methods) {
             int dot = method.className().lastIndexOf('.');
@@ -58,13 +56,12 @@ public final class SourceIndex {
                             any -> new LinkedHashMap<>())
                     .putIfAbsent(method.name(), Text.of(new Text.Link(method.name(), "#" + method.id())));
         }
-        Table table = Table.light();
-        table.header().text("package", "methods");
-        byPackage.forEach((name, links) -> table.row()
-                .add(Cell.text(Text.of(new Text.Code(name, name.lastIndexOf('.') + 1))))
-                .add(Cell.text(links.values().stream()
+        List<Text> packages = new ArrayList<>();
+        byPackage.forEach((name, links) -> packages.add(Text.code(name)
+                .then(": ")
+                .then(links.values().stream()
                         .reduce((one, next) -> one.then(", ").then(next))
                         .orElseThrow())));
-        return table;
+        return new Block.Items("package", packages);
     }
 }

@@ -79,7 +79,7 @@ public final class SourceSection {
         return content.explanation(
                         "A line's cost is its total in all tests, with the JDK and library code that it calls."
                                 + " A method's own instructions are shown on its first line." + omission())
-                .toSection("In the source", Tone.STRONG, Prominence.FINDING);
+                .toSection("In the source", Tone.STRONG, Prominence.LEAD);
     }
 
     private String omission() {

@@ -50,8 +50,8 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                 .toList();
     }
 
-    /** The most expensive lines, and those whose advice saves most. */
-    public Section lines(boolean all) {
+    /** The most expensive lines, and those whose advice saves most. On a page, they follow the source. */
+    public Section lines(boolean all, boolean page) {
         Map<Line, Long> savings = new LinkedHashMap<>();
         lines.advice()
                 .forEach(waste -> lineOf(waste)
@@ -70,13 +70,15 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                 Comparator.comparingLong(
                         line -> Math.max(line.cost().counts().instructions(), savings.getOrDefault(line, 0L))));
         Table table = Table.light().listing(Content.SOURCE_LINE);
-        table.header().numbers("share", "calls", "per call").text("line", "main cost");
-        shown.forEach(line -> addRows(table, line));
+        table.header()
+                .numbers("share", "calls", "per call")
+                .text(page ? new String[] {"line"} : new String[] {"line", "main cost"});
+        shown.forEach(line -> addRows(table, line, page));
         return new Content()
                 .labelled(ExpensiveLines.TITLE + " in the tests" + ExpensiveLines.order(!advised.isEmpty()), table)
-                .explanation(
-                        "Shares are of what your main code does in the tests, without one-time work."
-                                + " Production may use it differently. 'calls' counts a line's main call, and" + " 'per call' is in instructions. 'postage flame' shows where they go.")
+                .explanation("Shares are of what your main code does in the tests, without one-time work."
+                        + " Production may use it differently. 'calls' counts a line's main call, and"
+                        + " 'per call' is in instructions. 'postage flame' shows where they go.")
                 .toUntitledSection(suite.withLabel(ExpensiveLines.TITLE), Prominence.LEAD);
     }
 
@@ -87,17 +89,17 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                 .findFirst();
     }
 
-    private void addRows(Table table, Line line) {
+    private void addRows(Table table, Line line, boolean page) {
         long instructions = line.cost().counts().instructions();
         long percent = percent(line);
         String own = line.wholeMethod() ? "the method's own instructions" : "its own instructions";
-        table.row()
+        Table.Row row = table.row()
                 .numbers(
                         (percent == 0 ? "<1" : Long.toString(percent)) + " %",
                         line.calls() == 0 ? "" : Numbers.whole(line.calls()),
-                        line.calls() == 0 ? "" : Numbers.whole(Math.round((double) instructions / line.calls())))
-                .add(Cell.code(line.cost().position()))
-                .text(line.cost().description().isEmpty() ? own : line.cost().description());
+                        line.calls() == 0 ? "" : Numbers.whole(Math.round((double) instructions / line.calls())));
+        Cell place = Cell.code(line.cost().position());
+        String cost = line.cost().description().isEmpty() ? own : line.cost().description();
         List<String> remarks = new ArrayList<>();
         lines.advice().stream()
                 .filter(waste -> lineOf(waste).equals(Optional.of(line)))
@@ -107,6 +109,12 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
             remarks.add((line.inTopRow() == instructions ? "Only in " : "Mostly in ")
                     + ShortNames.withoutPackage(line.topRow()) + ".");
         }
+        if (page) {
+            row.add(place.withNote(
+                    Text.of((cost + ". " + String.join(" ", remarks)).strip()).in(tone)));
+            return;
+        }
+        row.add(place).text(cost);
         Savings.inLines(remarks, ExpensiveLines.ADVICE_WIDTH)
                 .forEach(text -> table.row()
                         .add(Cell.EMPTY)

@@ -5,6 +5,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.TestSuite.Cause;
@@ -171,6 +172,7 @@ public final class SuiteFailures {
                 .map(code -> AcceptLine.nameOf(code.className(), code.method()))
                 .collect(Collectors.toCollection(HashSet::new));
         new Account(report).acceptances().forEach(acceptance -> contributors.add(acceptance.cause()));
+        boolean hasTable = !ChangedMethod.in(report).isEmpty();
         List<Cause> ranked = Block.Series.ranked(
                 causes.values(), cause -> SuiteTables.growth(explained.getOrDefault(cause.code(), List.of())));
         Content content = new Content()
@@ -183,11 +185,19 @@ public final class SuiteFailures {
                                         .then(formatter.afterName(cause) + ":")))
                                 .indented(alternatives(cause, contributors, true))
                                 .labelled("", SuiteTables.checks(explained.getOrDefault(cause.code(), List.of())))
-                                .indented(alternatives(cause, contributors, false)));
+                                .indented(alternatives(hasTable ? withoutMethods(cause) : cause, contributors, false)));
         return unexplained.isEmpty()
                 ? content
                 : content.gap()
                         .labelled(causes.isEmpty() ? "" : "Other broken limits:", SuiteTables.checks(unexplained));
+    }
+
+    /** If the cause was measured, the table of changed methods says more about the others than their names do. */
+    private static Cause withoutMethods(Cause cause) {
+        List<ChangedCode> others = cause.alternatives().stream()
+                .filter(other -> other.method().isEmpty() || cause.indirect().isPresent())
+                .toList();
+        return new Cause(cause.code(), cause.tests(), others, cause.indirect());
     }
 
     /** @param adding whether to list the other methods that visibly add work, or else all the remaining changes */

@@ -85,7 +85,7 @@ public final class SuiteNotices {
                                                 SuiteTables.checks(
                                                         rows.get(notice.code().subject())),
                                                 maxRows)));
-        return content.toSection("Notices, which would fail a strict gate", Tone.WARNING, prominence);
+        return content.toSection("Notices, which fail only with --strict", Tone.WARNING, prominence);
     }
 
     private List<Cause> ranked() {

@@ -92,7 +92,7 @@ public final class SuiteSections {
                         SuiteTables.checks(checks.stream()
                                 .map(check -> tables.row(check, ""))
                                 .toList())));
-        return content.isEmpty()
+        return content.isEmpty() || upgrade
                 ? content
                 : content.paragraph(
                         "To fail on growth whatever its cause, set a limit such as '*:instructions<=+50%'.");

@@ -7,7 +7,6 @@ import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Listings;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
-import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -37,10 +36,11 @@ final class SourceIndexTest {
 
     @Test
     void aLongOneLinksItsMethodsByPackage() {
-        Table index = (Table) SourceIndex.addedTo(source(9)).content().get(0);
+        List<Text> index =
+                ((Block.Items) SourceIndex.addedTo(source(9)).content().get(0)).items();
 
-        assertThat(index.rows()).map(row -> row.cells().get(0).text().plain()).containsExactly("shop.core", "shop.web");
-        assertThat(index.rows().get(0).cells().get(1).text().spans())
+        assertThat(index).map(item -> item.spans().get(0).text()).containsExactly("shop.core", "shop.web");
+        assertThat(index.get(0).spans())
                 .filteredOn(Text.Link.class::isInstance)
                 .hasSize(4)
                 .startsWith(new Text.Link("Till.m1", "#id1"));
