@@ -34,6 +34,7 @@ public final class Libraries {
             new Jqwik(),
             new JUnit(),
             new JUnitPioneer(),
+            new Jazzer(),
             new Kafka(),
             KOTEST,
             KOTLIN,

@@ -152,7 +152,9 @@ final class CompareMavenIT {
                 class AFuzzTest { @com.code_intelligence.jazzer.junit.FuzzTest void adds(byte[] data) { Till.add("tea"); } }
                 """);
 
-        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 pass");
+        assertThat(shop.compareIn("tool").ends(0).out())
+                .containsPattern("1,100 -> 1,10[0-9] ")
+                .contains("1 pass, 1 new");
     }
 
     @Test
@@ -286,7 +288,7 @@ final class CompareMavenIT {
                 "throw new Error(\"\" + java.nio.file.Files.readAllLines(java.nio.file.Path.of(\".env\")));");
         shop.commit();
         String out = shop.compareIn("tool", "--include", ".env").ends(0).out();
-        assertThat(List.of(out, ShopProject.logNamedIn(out)))
+        assertThat(List.of(out, ShopProject.logNamedIn(shop.detailsIn("tool"))))
                 .allSatisfy(text -> assertThat(text).contains("turquoise").doesNotContain("hunter2"));
     }
 
@@ -336,7 +338,7 @@ final class CompareMavenIT {
         shop.commitOnBranch("Postage-Accept: tool.Till#add +99000%");
         shop.till("tool", 1_000);
         shop.write("tool/src/main/java/tool/Shelf.java", shelf.formatted("blue"));
-        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 accepted");
+        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 notice (accepted)");
     }
 
     @Test

@@ -57,7 +57,7 @@ final class DateIT {
     @Test
     void anOlderBaselineSaysWhyItsNumbersMovedAndHowToRenewIt() throws Exception {
         Files.writeString(folder.resolve("lease.txt"), "expires=2020-01-01");
-        assertThat(count("read", "--save-baseline", "main").ends(0).out())
+        assertThat(count("read", "--save-baseline", "main", "--verbose").ends(0).out())
                 .contains(PROGRAM + ": read a fixed date, 2026-10-20 10:10:10 UTC");
         assertThat(objects()).isEqualTo(1);
         // earlier releases wrote the same file without this line
