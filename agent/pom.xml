@@ -561,6 +561,11 @@
                       <version>2.3.0</version>
                     </artifactItem>
                     <artifactItem>
+                      <groupId>com.code-intelligence</groupId>
+                      <artifactId>jazzer-junit</artifactId>
+                      <version>0.24.0</version>
+                    </artifactItem>
+                    <artifactItem>
                       <groupId>org.hibernate.orm</groupId>
                       <artifactId>hibernate-core</artifactId>
                       <version>6.6.53.Final</version>
