@@ -111,6 +111,7 @@ final class RemainderTest {
                 saved.replace("version 8", "version 5").replaceFirst("outside .*\n", ""));
 
         assertThat(Comparisons.text(Comparisons.check(folder, with(Place.REMAINDER, 75), EDITED)))
-                .contains("Shop.ship(Shop.java:4) on thread 'consumer'", "1 changed method: 1 not checked (exit code 0)");
+                .contains(
+                        "Shop.ship(Shop.java:4) on thread 'consumer'", "1 changed method: 1 not checked (exit code 0)");
     }
 }
