@@ -140,7 +140,7 @@ final class ReadIT {
         add(once);
         CommandLineRun first = read(0, "--baseline", "main", "--save-baseline", "main", "--limit", "*:blocks<=+0%");
         assertThat(first.err()).contains("growth was NOT CHECKED", "Saved baselines/main.tests");
-        assertThat(first.out()).endsWith(": 2 new (exit code 0)\n");
+        assertThat(first.out()).endsWith(": 2 cannot tell (not checked) (exit code 0)\n");
         add(runTests(folder, List.of(), classCache, "once", "again"));
 
         assertThat(json(read(0, "--json", "-", "--baseline", "main"))
