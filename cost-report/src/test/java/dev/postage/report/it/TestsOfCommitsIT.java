@@ -80,7 +80,7 @@ final class TestsOfCommitsIT {
         writeTills(10);
         commit();
         compare().ends(0);
-        assertThat(new ShopProject(folder).detailsIn("."))
+        assertThat(new ShopProject(folder).detailsIn(""))
                 .contains(
                         "Timed out only with the agent, and counted again with a longer timeout: jupiter, TillTest",
                         "3 more")
@@ -117,7 +117,7 @@ final class TestsOfCommitsIT {
         commit();
         write("src/main/java/Till.java", till.formatted(once, "kept = new float[4];"));
         compare().ends(0);
-        assertThat(new ShopProject(folder).detailsIn(".")).containsSubsequence("when it ran again:", "TillTest.adds");
+        assertThat(new ShopProject(folder).detailsIn("")).containsSubsequence("when it ran again:", "TillTest.adds");
     }
 
     /** Runs once. Repeating it without a cache would instrument the JDK in each of some twenty test JVMs. */

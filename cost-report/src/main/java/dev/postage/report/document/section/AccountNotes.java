@@ -77,9 +77,11 @@ final class AccountNotes {
                 .map(CauseFormatter::name)
                 .map(ShortNames::withoutPackage)
                 .toList();
-        return Optional.of("Changed, but NOT CHECKED, because "
-                + (ran.containsAll(methods) ? "only new or edited tests ran" : "no checked test measured")
-                + (methods.size() == 1 ? " it: " : " them: ")
+        String it = methods.size() == 1 ? "it" : "them";
+        String reason = ran.containsAll(methods)
+                ? "the tests that ran " + it + " cannot be compared"
+                : "no checked test measured " + it;
+        return Optional.of("Changed, but NOT CHECKED, because " + reason + ": "
                 + PlainText.abridged(names, "; ", MAX_NAMED, "method") + ".");
     }
 
