@@ -106,9 +106,12 @@ final class CompareStoppedIT {
                 .filter(each -> each.info().command().orElse("").endsWith("/java"))
                 .count();
         return switch (phase) {
+            // a busy machine can miss every one of Git's short runs
             case CHECKING_OUT ->
-                command.children()
-                        .anyMatch(each -> each.info().command().orElse("").endsWith("/git"));
+                jvms > 0
+                        || command.children()
+                                .anyMatch(
+                                        each -> each.info().command().orElse("").endsWith("/git"));
             case BUILDING -> jvms > 0;
             case READING_COUNTS -> runs > 0 && jvms == 0;
             case TESTING, TESTING_THE_BASE, COUNTING_AGAIN -> runs == phase.heldRun;
