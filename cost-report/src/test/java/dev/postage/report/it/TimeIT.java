@@ -57,9 +57,8 @@ final class TimeIT {
     @Test
     void aProgramWithClassesOfJavaBaseHasTheMachinesClockAndTheReportSaysSo() throws Exception {
         Path own = Files.createDirectories(folder.resolve("own"));
-        Measurement run = count(List.of("--varies"), List.of(VERIFIED, "--patch-module=java.base=" + own));
-        // on a busy machine, its startup can vary by more than four messages cost
-        assertThat(run.run().exitCode()).isIn(0, 4);
+        Measurement run = count(List.of("--varies"), List.of(VERIFIED, "--patch-module=java.base=" + own))
+                .ends(0);
         assertThat(run.out())
                 .contains("The clock of " + PROGRAM
                         + " was real, because the program replaces classes of java.base: time-dependent work"
