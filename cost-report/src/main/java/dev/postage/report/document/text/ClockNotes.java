@@ -61,7 +61,8 @@ public final class ClockNotes {
                         .filter(classes -> includesOwn(report, measured, classes) == own),
                 (names, classes) -> names + ": draws the same random numbers in every run, in "
                         + listed(List.of(classes.split(" ", -1)), "class")
-                        + ". If it stores them as IDs, they collide: add -Djava.util.secureRandomSeed=true to its JVM options.");
+                        + ". If it stores them as IDs, they collide: add -Djava.util.secureRandomSeed=true"
+                        + " to its JVM options.");
     }
 
     private static boolean includesOwn(ReportDocument report, Measured measured, String classes) {

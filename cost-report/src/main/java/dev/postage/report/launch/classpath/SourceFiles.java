@@ -26,8 +26,8 @@ public final class SourceFiles {
     private static final Pattern PACKAGE =
             Pattern.compile("(?<![\\w.`$])package\\s+(?!object\\b)([\\p{L}\\p{N}_$.`]+)");
 
-    private static final Pattern COMMENT_OR_TEXT = Pattern.compile(
-            "//[^\\r\\n]*+|(?s:/\\*.*?\\*/|\"\"\".*?\"\"\")|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+'");
+    private static final Pattern COMMENT_OR_TEXT = Pattern.compile("//[^\\r\\n]*+|(?s:/\\*.*?\\*/|\"\"\".*?\"\"\")"
+            + "|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+'");
 
     /** The folder of a multi-release jar's sources for one release, such as {@code java11} or {@code versions/11}. */
     private static final Pattern RELEASE_FOLDER =
