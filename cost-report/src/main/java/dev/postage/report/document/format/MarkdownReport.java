@@ -1,6 +1,7 @@
 package dev.postage.report.document.format;
 
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.format.MarkdownWriter.Abridged;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Prominence.Display;
 import dev.postage.report.document.layout.Section;
@@ -30,11 +31,12 @@ public final class MarkdownReport {
 
     /** From the one that omits nothing to the one that shows only the first entry of each list. */
     private static final List<MarkdownWriter> WRITERS = List.of(
-            new MarkdownWriter(false),
-            new MarkdownWriter(true),
-            new MarkdownWriter(true, 10),
-            new MarkdownWriter(true, 3),
-            new MarkdownWriter(true, 1));
+            new MarkdownWriter(Abridged.NONE),
+            new MarkdownWriter(Abridged.BROKEN_LIMITS),
+            new MarkdownWriter(Abridged.ALL),
+            new MarkdownWriter(Abridged.ALL, 10),
+            new MarkdownWriter(Abridged.ALL, 3),
+            new MarkdownWriter(Abridged.ALL, 1));
 
     private MarkdownReport() {}
 
@@ -45,19 +47,28 @@ public final class MarkdownReport {
     public static String render(ReportDocument report) {
         Page page = ReportSections.forComment(report);
         boolean harmless = ReportSections.isHarmless(report);
-        List<Section> open = shown(page, Display.OPEN);
+        List<Section> open = shown(page, Display.OPEN).stream()
+                .map(section -> harmless ? section.withoutNeedlessTitle() : section)
+                .toList();
         List<Section> folded = harmless ? List.of() : shown(page, Display.FOLDED);
         int size = harmless ? HARMLESS_BYTES : size(report);
         List<String> omitted = new ArrayList<>();
         String heading = "### " + sign(page.tone()) + " Postage, " + page.summary() + "\n";
         int used = RESERVED_BYTES + bytes(heading);
-        String start = write(open, writerFor(open, size - used), MOST_BYTES - used, omitted);
+        // the first few tests show a cause as well as all of them do
+        List<MarkdownWriter> writers = WRITERS.subList(ReportSections.comparesCommits(report) ? 1 : 0, WRITERS.size());
+        String start = write(open, writerFor(writers, open, size - used), MOST_BYTES - used, omitted);
         int left = size - used - bytes(start);
-        String details =
-                write(folded, fits(folded, WRITERS.get(0), left) ? WRITERS.get(0) : WRITERS.get(1), left, omitted);
+        String details = write(
+                folded,
+                fits(folded, writers.get(0), left) ? writers.get(0) : new MarkdownWriter(Abridged.ALL),
+                left,
+                omitted);
         return heading
                 + start
-                + (details.isEmpty() ? "" : "\n" + MarkdownWriter.fold("Details", details.substring(1)))
+                + (details.isEmpty() || folded.size() == 1
+                        ? details
+                        : "\n" + MarkdownWriter.fold("Details", details.substring(1)))
                 + footer(page, omitted);
     }
 
@@ -87,8 +98,8 @@ public final class MarkdownReport {
                         .orElse("");
     }
 
-    private static MarkdownWriter writerFor(List<Section> sections, int room) {
-        return WRITERS.stream()
+    private static MarkdownWriter writerFor(List<MarkdownWriter> writers, List<Section> sections, int room) {
+        return writers.stream()
                 .filter(writer -> fits(sections, writer, room))
                 .findFirst()
                 .orElse(WRITERS.get(WRITERS.size() - 1));
@@ -110,14 +121,19 @@ public final class MarkdownReport {
         return out.toString();
     }
 
+    /** The sign in the heading tells a pass from a failure, but not whether a warning ends with exit code 0. */
     private static String footer(Page page, List<String> omitted) {
-        String titles = PlainText.abridged(omitted, "; ", 2, "section");
-        String rest = omitted.isEmpty()
-                ? ""
-                : ". Left out for brevity: "
-                        + (bytes(titles) < RESERVED_BYTES / 2 ? titles : PlainText.counted(omitted.size(), "section"))
-                        + ". The HTML page and --verbose have everything.";
-        return "\n<sub>Exit code " + page.exitCode() + rest + "</sub>\n";
+        List<String> sentences = new ArrayList<>();
+        if (page.exitCode() != 0 && page.tone() != Tone.BAD) {
+            sentences.add("Exit code " + page.exitCode() + ".");
+        }
+        if (!omitted.isEmpty()) {
+            String titles = PlainText.abridged(omitted, "; ", 2, "section");
+            sentences.add("Left out for brevity: "
+                    + (bytes(titles) < RESERVED_BYTES / 2 ? titles : PlainText.counted(omitted.size(), "section"))
+                    + ". The HTML page and --verbose have everything.");
+        }
+        return sentences.isEmpty() ? "" : "\n<sub>" + String.join(" ", sentences) + "</sub>\n";
     }
 
     private static List<Section> shown(Page page, Display display) {

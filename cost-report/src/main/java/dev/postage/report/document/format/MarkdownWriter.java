@@ -19,10 +19,20 @@ import java.util.stream.Collectors;
 /**
  * Prints sections and blocks as markdown. Each result ends with a line feed.
  *
- * @param abridged whether the end of a long table, list or section is dropped; otherwise it is folded
+ * @param abridged which long tables, lists and sections lose their end; that of the others is folded
  * @param visibleRows how many entries of a table or list come before that end
  */
-record MarkdownWriter(boolean abridged, int visibleRows) {
+record MarkdownWriter(Abridged abridged, int visibleRows) {
+    enum Abridged {
+        NONE,
+        BROKEN_LIMITS,
+        ALL;
+
+        boolean includes(String noun) {
+            return this == ALL || (this == BROKEN_LIMITS && noun.equals(Content.BROKEN_LIMIT));
+        }
+    }
+
     private static final int MAX_VISIBLE = 30;
     private static final int MAX_VISIBLE_IN_PROBLEM = Block.Series.FEW;
 
@@ -35,7 +45,7 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
     /** Lines to paste are short, and of little use unless they are complete. */
     private static final int PASTED_LINES_PER_ROW = 10;
 
-    MarkdownWriter(boolean abridged) {
+    MarkdownWriter(Abridged abridged) {
         this(abridged, MAX_VISIBLE);
     }
 
@@ -47,7 +57,7 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
         String content = capped(visible(section.content()), MAX_VISIBLE, "part", writer::blocks);
         return section.prominence().inMarkdown() == Display.FOLDED
                 ? fold(title, content)
-                : "#### " + title + "\n\n" + content;
+                : (title.isEmpty() ? "" : "#### " + title + "\n\n") + content;
     }
 
     /** Returns an empty string for a block that markdown does not show. */
@@ -111,7 +121,7 @@ record MarkdownWriter(boolean abridged, int visibleRows) {
         List<T> rest = all.subList(most, all.size());
         String more = Content.andMore(rest.size(), noun);
         return write.apply(all.subList(0, most)) + "\n"
-                + (abridged || rest.size() > MAX_FOLDED ? more + "\n" : fold(more, write.apply(rest)));
+                + (abridged.includes(noun) || rest.size() > MAX_FOLDED ? more + "\n" : fold(more, write.apply(rest)));
     }
 
     static String fold(String title, String content) {

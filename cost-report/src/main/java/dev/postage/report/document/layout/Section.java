@@ -7,11 +7,16 @@ import java.util.List;
  *
  * @param title a few words
  * @param remark qualifies the title, as in {@code per message}; may be empty
- * @param titledInTerminal whether a terminal prints the title; the other formats always do
+ * @param titledInTerminal whether a terminal prints the title; if not, the content makes sense without it
  */
 public record Section(Text title, String remark, boolean titledInTerminal, Prominence prominence, List<Block> content) {
     public Section withRemark(String other) {
         return new Section(title, other, titledInTerminal, prominence, content);
+    }
+
+    /** Returns the section with an empty title, if it makes sense without one. */
+    public Section withoutNeedlessTitle() {
+        return titledInTerminal ? this : new Section(Text.EMPTY, "", false, prominence, content);
     }
 
     /** The title and the remark, for formats that have one line for both. */

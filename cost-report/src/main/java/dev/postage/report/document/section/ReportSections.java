@@ -116,8 +116,12 @@ public final class ReportSections {
     /** A failure needs the whole screen, so it folds the notices away. */
     private static List<Section> notices(ReportDocument report, Verbosity verbosity) {
         SuiteNotices notices = new SuiteNotices(report.suites());
-        Section details = notices.details(leadIf(verbosity.allTests()), verbosity.maxTests());
-        return failures(report) == 0 ? List.of(notices.brief(report.upgrade().isPresent()), details) : List.of(details);
+        boolean passed = failures(report) == 0;
+        boolean upgrade = report.upgrade().isPresent();
+        Section details = notices.details(
+                passed && upgrade ? leadOrListing(verbosity.allTests()) : leadIf(verbosity.allTests()),
+                verbosity.maxTests());
+        return passed ? List.of(notices.brief(upgrade), details) : List.of(details);
     }
 
     private static List<Section> scenarios(

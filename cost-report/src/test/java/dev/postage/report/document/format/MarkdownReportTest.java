@@ -64,7 +64,7 @@ final class MarkdownReportTest {
         table.header().text("test").numbers("now");
         table.row().text(name).numbers("7");
 
-        assertThat(new MarkdownWriter(false).block(table))
+        assertThat(new MarkdownWriter(MarkdownWriter.Abridged.NONE).block(table))
                 .isEqualTo("| now | test |\n| --: | :-- |\n| 7 | " + name + " |\n");
     }
 

@@ -56,9 +56,13 @@ final class ShortAnswerTest {
 
                 300 tests: 299 pass, 1 new; 1 changed method: 1 new (exit code 0)
                 """);
-        assertThat(MarkdownReport.render(report(false)))
-                .startsWith("### \u2705")
-                .doesNotContain("TillTest", "<details>");
+        assertThat(MarkdownReport.render(report(false))).isEqualTo("""
+                ### \u2705 Postage, 300 tests: 299 pass, 1 new; 1 changed method: 1 new
+
+                | changed method | calls | instructions/call | objects/call | total |
+                | :-- | --: | --: | --: | --: |
+                | `Till.doubled(Till.java:7)` | 1 | 5 | 0 | new |
+                """);
     }
 
     @Test
@@ -94,6 +98,19 @@ final class ShortAnswerTest {
                         "`Till.add(long):7`",
                         "`read(Till.java:7)`")
                 .doesNotContain("Till.java:3", "$24", "t299");
+    }
+
+    @Test
+    void aFewTestsAreTheEvidenceForACause() throws Exception {
+        change(CodeChange.Kind.CHANGED, "shop.Till", "add", "(I)V", Optional.of(100L), 150);
+        String comment = MarkdownReport.render(report(true));
+
+        assertThat(comment.lines())
+                .filteredOn(line -> line.contains("TillTest"))
+                .hasSize(5);
+        assertThat(comment)
+                .containsPattern("\nand [0-9]+ more broken limits\n")
+                .doesNotContain("<details>", "Exit code");
     }
 
     private void change(

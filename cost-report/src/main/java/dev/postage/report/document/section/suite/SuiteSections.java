@@ -64,7 +64,7 @@ public final class SuiteSections {
         boolean complete = verbosity.allTests() || verbosity.verbose();
         SuiteStatements statements = new SuiteStatements(suite, tables, complete);
 
-        Prominence details = verbosity.allTests() ? Prominence.LEAD : Prominence.DETAIL;
+        Prominence details = verbosity.allTests() ? Prominence.LEAD : upgrade ? Prominence.LISTING : Prominence.DETAIL;
         return List.of(
                 top.toSection(suite.withLabel(hasTests() ? "Tests" : "Calls"), Tone.STRONG, costs)
                         .withRemark("per run, " + tables.measuredIn()),
