@@ -24,7 +24,6 @@ public final class LineDigests extends MethodVisitor {
 
     LineDigests(InlinedLines inlined) {
         super(Opcodes.ASM9);
-
         this.inlined = inlined;
     }
 

@@ -34,9 +34,7 @@ final class TextTable {
     private final int[] widths;
     private final int[] minWidths;
     private final Function<Text, String> paint;
-
     private final int room;
-
     private final boolean stacks;
     private int gap = GAP;
 
