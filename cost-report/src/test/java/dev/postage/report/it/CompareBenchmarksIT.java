@@ -140,15 +140,30 @@ final class CompareBenchmarksIT {
     }
 
     @Test
+    void namesAGroupOfThreadsOnceForAllItsParameters() throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        writePomWithJmh(shop);
+        String source = JmhProject.source("""
+                @State(Scope.Group) public static class Shared { @Param({"1", "2", "3"}) public int size; }
+                static int more(int size) { return size + 1; }
+                @Benchmark public int alone() { return more(1); }
+                @Benchmark @Group("pair") public int reads(Shared shared) { return more(shared.size); }
+                @Benchmark @Group("pair") public int writes(Shared shared) { return more(shared.size); }
+                """);
+        shop.write("src/main/java/shop/Base.java", "package shop; public class Base {}");
+        shop.write("src/main/java/shop/Bench.java", source);
+        shop.commit();
+        shop.write("src/main/java/shop/Bench.java", source.replace("size + 1", "size + 2"));
+
+        assertThat(shop.compareIn(".").ends(0).out())
+                .containsOnlyOnce("@Group")
+                .contains("NOT CHECKED, because a @Group of threads cannot be counted: shop.Bench#pair.");
+    }
+
+    @Test
     void failsIfABenchmarkOverflowsTheStackOnBothSides() throws Exception {
         ShopProject shop = new ShopProject(folder);
-        shop.write(
-                "pom.xml",
-                POM.formatted(
-                        "shop",
-                        "<dependencies>"
-                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)
-                                + "</dependencies>"));
+        writePomWithJmh(shop);
         String source = JmhProject.source("@Benchmark public int deep() { return 1 + deep(); }");
         shop.write("src/main/java/shop/Base.java", "package shop; public class Base {}");
         shop.write("src/main/java/shop/Bench.java", source);
@@ -176,5 +191,15 @@ final class CompareBenchmarksIT {
 
         assertThat(run.ends(3).out())
                 .contains("shop.Bench#records", "TimeWindowMax.record(TimeWindowMax.java:69)", "1 pass", "1 fail");
+    }
+
+    private static void writePomWithJmh(ShopProject shop) throws Exception {
+        shop.write(
+                "pom.xml",
+                POM.formatted(
+                        "shop",
+                        "<dependencies>"
+                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)
+                                + "</dependencies>"));
     }
 }
