@@ -100,10 +100,9 @@ public final class BuildEvent {
     /** Whether it is one of the servers whose events this class can read. */
     boolean isKnownServer() {
         return pullRequest().isPresent()
-                || beforePush().isPresent()
-                || defaultBranch().isPresent()
-                || branches(BRANCH).findAny().isPresent()
-                || !value("BITBUCKET_COMMIT").isEmpty();
+                || Stream.of(BEFORE_PUSH, DEFAULT_BRANCH, BRANCH, List.of("GITHUB_EVENT_PATH", "BITBUCKET_COMMIT"))
+                        .flatMap(List::stream)
+                        .anyMatch(name -> !value(name).isEmpty());
     }
 
     /** The hash that the branch had before this push; on Jenkins, that of its last successful build. */
