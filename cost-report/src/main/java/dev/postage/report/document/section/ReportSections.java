@@ -80,6 +80,8 @@ public final class ReportSections {
         boolean all = withRest || verbosity.verbose();
         tested.forEach(suite -> sections.addAll(List.of(suite.lines(all, withRest), suite.repeatedStatements(all))));
         sections.add(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING));
+        // ahead of the tables, which can use up the room that a comment has for folds
+        sections.add(UpgradeSections.jars(report));
         if (!report.hasOnlySuites()) {
             sections.addAll(scenarios(report, flameLinks, verbosity));
         }
@@ -99,7 +101,7 @@ public final class ReportSections {
         sections.add(AccountNotes.details(
                 report, verbosity.allTests() || verbosity.verbose() ? Prominence.FINDING : Prominence.BREAKDOWN));
         sections.addAll(StatementChanges.sections(report));
-        sections.addAll(List.of(UpgradeSections.jars(report), UpgradeSections.background(report)));
+        sections.add(UpgradeSections.background(report));
         sections.addAll(AcceptSections.of(report));
         if (passed && !tested.isEmpty()) {
             sections.add(TestedLineSections.nextStep());

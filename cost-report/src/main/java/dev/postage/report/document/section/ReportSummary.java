@@ -140,7 +140,7 @@ final class ReportSummary {
                 .count();
         if (higher > 0
                 && (report.exitCode() == 0 || ChangedMethod.in(report).stream().anyMatch(ChangedMethod::fails))) {
-            parts.add((changed > 0 ? Numbers.whole(higher) : PlainText.counted(higher, "changed method"))
+            parts.add(PlainText.counted(higher, changed > 0 ? "method" : "changed method")
                     + (higher == 1 ? " costs more" : " cost more"));
         }
         return String.join("; ", parts);

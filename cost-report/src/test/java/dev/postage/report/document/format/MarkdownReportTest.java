@@ -4,7 +4,9 @@ import static dev.postage.report.sample.Samples.consumer;
 import static dev.postage.report.sample.Samples.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.document.JarChange;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.SampleReports;
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class MarkdownReportTest {
@@ -55,6 +58,24 @@ final class MarkdownReportTest {
         assertThat(MarkdownReport.render(ReportDocument.of(new Report(results, false))))
                 .containsSubsequence(
                         "| `s30` | 42,346.0", "<details><summary>and 2 more scenarios</summary>", "| `s32` | 42,346.0");
+    }
+
+    @Test
+    void omitsTablesBeforeTheJarsThatDiffer() throws Exception {
+        Judge judge = new Judge(Optional.empty(), List.of());
+        List<JarChange> jars = IntStream.range(0, 20)
+                .mapToObj(i -> new JarChange("codec" + i, Optional.of("1.0"), Optional.of("1.1"), i == 0))
+                .toList();
+        List<ScenarioResult> results = new ArrayList<>();
+        List<String> comments = new ArrayList<>();
+        for (int i = 1; i <= 25; i++) {
+            results.add(judge.judge(cost("s" + i, consumer(1, 1, 16)), List.of()));
+            comments.add(MarkdownReport.render(
+                    ReportDocument.of(new Report(results, false)).of(new Upgrade(jars, List.of()))));
+        }
+        assertThat(comments)
+                .anyMatch(comment -> comment.contains("Left out for brevity"))
+                .allMatch(comment -> comment.contains("**`codec0 1.0 -> 1.1`**"));
     }
 
     @Test

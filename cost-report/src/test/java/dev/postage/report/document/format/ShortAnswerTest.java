@@ -47,7 +47,7 @@ final class ShortAnswerTest {
     private final List<String> account = new ArrayList<>();
 
     @Test
-    void aNewMethodWithItsTestPasses() throws Exception {
+    void passesANewMethodWithItsTest() throws Exception {
         change(CodeChange.Kind.ADDED, "shop.Till", "doubled", "()V", Optional.empty(), 5);
 
         assertThat(TerminalReport.render(report(false), false)).isEqualTo("""
