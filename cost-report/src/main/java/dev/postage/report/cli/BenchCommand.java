@@ -9,6 +9,7 @@ import dev.postage.report.compare.throughput.BenchSettings;
 import dev.postage.report.compare.throughput.ThroughputRun;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.PlainJvm;
@@ -92,8 +93,9 @@ final class BenchCommand extends LaunchingCommand {
         ThroughputWriter writer = new ThroughputWriter(console, json, markdown);
         for (Path file : saved) {
             if (!Files.exists(console.directory().resolve(file))) {
-                throw new UsageException("there is no file " + file
-                        + ". Name a result that was saved with --json, or leave it out to measure");
+                throw new UsageException("there is no file " + file + "."
+                        + Spelling.hint(console.directory().resolve(file))
+                        + " Name a result that was saved with --json, or leave it out to measure");
             }
         }
         saved.addAll(from);

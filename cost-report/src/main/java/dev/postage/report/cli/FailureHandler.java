@@ -5,6 +5,7 @@ import dev.postage.report.cli.session.LocaleCheck;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.document.DocumentException;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.verdict.ExitCode;
@@ -12,6 +13,8 @@ import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +50,9 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
             console.note(Typos.unknownCommand(unmatched.getUnmatched().get(0), commands(command)));
         } else if (unknown.isPresent()) {
             // its value would otherwise be blamed, as an argument that nobody asked for
-            console.note(secrets(command, arguments).hideIn(Typos.message(unknown.get(), options(command))));
+            String message = Typos.message(unknown.get(), options(command));
+            boolean typo = Spelling.nearest(unknown.get(), options(command)).isPresent();
+            console.note(typo ? message : secrets(command, arguments).hideIn(message));
         } else if (failure.getArgSpec() != null
                 && failure.getArgSpec().isPositional()
                 && options(command).contains("--scenario")) {
@@ -98,6 +103,9 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
         for (OptionSpec option : command.getCommandSpec().options()) {
             if (!option.hidden()) {
                 options.add(option.longestName());
+                if (option.negatable()) {
+                    options.add(option.longestName().replaceFirst("^--", "--no-"));
+                }
             }
         }
         return options;
@@ -145,6 +153,9 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
 
     /** The message of a file system error is often just the file name, so this adds the kind of error. */
     private static String sentence(Exception failure) {
+        if (failure instanceof NoSuchFileException missing && missing.getFile() != null) {
+            return "there is no file " + missing.getFile() + "." + Spelling.hint(Path.of(missing.getFile()));
+        }
         return failure instanceof java.nio.file.FileSystemException
                 ? failure.getClass().getSimpleName().replace("Exception", "") + ": " + failure.getMessage()
                 : failure.getMessage();

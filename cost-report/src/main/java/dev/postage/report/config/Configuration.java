@@ -1,6 +1,7 @@
 package dev.postage.report.config;
 
 import dev.postage.report.cost.Owners;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.files.TextFile;
 import dev.postage.report.launch.Program;
 import java.io.IOException;
@@ -85,7 +86,9 @@ public record Configuration(
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .orElseThrow(() -> new ConfigurationException("there is no postage.yaml or fixtures/postage.yaml in "
-                        + folder.toAbsolutePath().normalize() + ". Create one, or pass its path with --config"));
+                        + folder.toAbsolutePath().normalize() + "."
+                        + Spelling.hint(folder.resolve(DEFAULT_PATHS.get(0)))
+                        + " Create one, or pass its path with --config"));
     }
 
     /**
@@ -136,7 +139,8 @@ public record Configuration(
                     .decode(ByteBuffer.wrap(TextFile.bytes(file)))
                     .toString();
         } catch (java.nio.file.NoSuchFileException e) {
-            throw new ConfigurationException(file + " does not exist. Check the path given with --config");
+            throw new ConfigurationException(
+                    file + " does not exist." + Spelling.hint(file) + " Check the path given with --config");
         } catch (java.nio.charset.CharacterCodingException e) {
             throw new ConfigurationException(file + " is not valid UTF-8. Save it as UTF-8");
         } catch (IOException e) {

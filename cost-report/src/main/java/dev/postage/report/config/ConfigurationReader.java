@@ -40,6 +40,10 @@ final class ConfigurationReader {
     }
 
     Configuration configuration(YamlMapping top) throws ConfigurationException {
+        if (!top.entries().containsKey("schema")) {
+            // it may be mistyped, whereas a newer schema explains unknown keys
+            top.allow(KEYS);
+        }
         SchemaVersion schema = top.required("schema", SchemaVersion::of);
         top.allow(KEYS);
         ProgramReader programs = new ProgramReader(

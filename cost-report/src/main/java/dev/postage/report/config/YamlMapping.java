@@ -1,5 +1,6 @@
 package dev.postage.report.config;
 
+import dev.postage.report.files.Spelling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,10 +40,12 @@ record YamlMapping(Position position, String path, Map<String, Entry> entries) i
     void allow(Set<String> valid) throws ConfigurationException {
         for (Map.Entry<String, Entry> entry : entries.entrySet()) {
             if (!valid.contains(entry.getKey())) {
+                Set<String> sorted = new TreeSet<>(valid);
+                String hint = Spelling.hint(entry.getKey(), sorted);
                 throw new ConfigurationException(
                         entry.getValue().key(),
-                        "unknown key '" + entry.getKey() + "' " + place() + "; valid keys are "
-                                + String.join(", ", new TreeSet<>(valid)));
+                        "unknown key '" + entry.getKey() + "' " + place()
+                                + (hint.isEmpty() ? "; valid keys are " + String.join(", ", sorted) : "." + hint));
             }
         }
     }

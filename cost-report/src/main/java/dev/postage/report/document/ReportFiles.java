@@ -1,5 +1,6 @@
 package dev.postage.report.document;
 
+import dev.postage.report.files.Spelling;
 import dev.postage.report.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,8 @@ public final class ReportFiles {
     public ReportDocument read(Path name) throws DocumentException, IOException {
         Path file = directory.resolve(name);
         if (!Files.exists(file) || Files.isDirectory(file)) {
-            throw new DocumentException("there is no file " + name + ". Name a result that was written with --json");
+            throw new DocumentException("there is no file " + name + "." + Spelling.hint(file)
+                    + " Name a result that was written with --json");
         }
         try {
             return TextFile.parse(file, ReportDocument::read);

@@ -4,8 +4,10 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.size.Complexity;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.runs.Glob;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -88,12 +90,18 @@ final class LimitParser {
         return Limit.onComplexity(measure.id(), worst, origin);
     }
 
+    private static String unknown(String label) {
+        int dot = label.indexOf('.');
+        return Spelling.nearest(label.substring(0, Math.max(0, dot)), List.of("cold", "run"))
+                .map(phase -> phase + label.substring(dot))
+                .filter(meant -> Measure.labelled(meant).isPresent())
+                .map(meant -> "unknown metric '" + label + "': use " + meant)
+                .orElseGet(() -> MetricId.unknown(label.replaceFirst("^(cold|run)\\.", ""))
+                        + "; prefix it with 'cold.' or 'run.' for a whole run");
+    }
+
     private Measure measure(String label) throws LimitException {
-        Measure measure = Measure.labelled(label)
-                .orElseThrow(() -> failure(
-                        start,
-                        MetricId.unknown(label.replaceFirst("^(cold|run)\\.", ""))
-                                + "; prefix it with 'cold.' or 'run.' for a whole run"));
+        Measure measure = Measure.labelled(label).orElseThrow(() -> failure(start, unknown(label)));
         if (measure.phase() != Phase.STEADY && !measure.id().type().coversWholeRuns()) {
             throw failure(
                     start,

@@ -132,7 +132,8 @@ public record CallTreeRun(
         return subject.baselines()
                 .storedTree(baseline, scenario)
                 .orElseThrow(() -> new IOException("the baseline '" + baseline + "' has no call paths for '" + scenario
-                        + "' in " + file + ". Run this command on the earlier code with --save-baseline " + baseline));
+                        + "' in " + file + "." + subject.baselines().hint(baseline)
+                        + " Run this command on the earlier code with --save-baseline " + baseline));
     }
 
     private void save(RecordedTree tree, String baseline) throws IOException {

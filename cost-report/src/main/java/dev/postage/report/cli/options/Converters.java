@@ -1,13 +1,14 @@
 package dev.postage.report.cli.options;
 
 import dev.postage.report.document.live.TopOrder;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.Mode;
 import dev.postage.report.launch.process.TimeLimit;
 import dev.postage.report.measure.timing.ProfiledEvent;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
@@ -40,11 +41,14 @@ public final class Converters {
     }
 
     private static <T> ITypeConverter<T> oneOf(T[] values, Function<T, String> name) {
-        return text -> Stream.of(values)
-                .filter(value -> name.apply(value).equals(text))
-                .findFirst()
-                .orElseThrow(() ->
-                        unexpected("one of " + Stream.of(values).map(name).collect(Collectors.joining(", ")), text));
+        List<String> names = Stream.of(values).map(name).toList();
+        return text -> {
+            if (names.contains(text)) {
+                return values[names.indexOf(text)];
+            }
+            String hint = Spelling.hint(text, names);
+            throw unexpected("one of " + String.join(", ", names) + (hint.isEmpty() ? "" : "." + hint), text);
+        };
     }
 
     private static TypeConversionException unexpected(String expected, String text) {

@@ -1,6 +1,7 @@
 package dev.postage.report.compare.git;
 
 import dev.postage.report.compare.tools.ShellQuoting;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.nio.file.Files;
@@ -98,8 +99,14 @@ record SourceRepository(Path directory, Path common, Cleanup cleanup) {
         return new LaunchException("there is no commit '" + revision + "' in this repository"
                 + (isShallow()
                         ? ", which is a shallow clone. Fetch its history with: " + fetchCommand()
-                        : ". Check the name"
+                        : "." + Spelling.hint(revision, refNames()) + " Check the name"
                                 + (mainRemotes().isEmpty() ? "" : ", or fetch all branches with: " + fetchCommand())));
+    }
+
+    private List<String> refNames() throws LaunchException, InterruptedException {
+        return refs().stream()
+                .map(ref -> ref.get(1).replaceFirst("^refs/(heads|remotes|tags)/", ""))
+                .toList();
     }
 
     Map<String, String> messagesSince(String base) throws LaunchException, InterruptedException {

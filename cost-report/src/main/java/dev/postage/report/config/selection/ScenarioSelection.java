@@ -2,6 +2,7 @@ package dev.postage.report.config.selection;
 
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfiguredScenario;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.launch.Program;
 import dev.postage.report.measure.Broker;
 import dev.postage.report.measure.PlannedScenario;
@@ -45,7 +46,8 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
             Glob glob = new Glob(pattern);
             matched.addAll(where(
                             each -> glob.matches(each.name()),
-                            "--scenario " + pattern + " matches no scenario. Available scenarios: ")
+                            "--scenario " + pattern + " matches no scenario." + Spelling.hint(pattern, names())
+                                    + " Available scenarios: ")
                     .names());
         }
         return new ScenarioSelection(
@@ -59,7 +61,9 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
      * @throws UsageException if there is none
      */
     public ScenarioSelection named(String name) {
-        return where(each -> each.name().equals(name), "there is no scenario '" + name + "'. Available scenarios: ");
+        return where(
+                each -> each.name().equals(name),
+                "there is no scenario '" + name + "'." + Spelling.hint(name, names()) + " Available scenarios: ");
     }
 
     /** The names of the scenarios. */

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.live;
 
+import dev.postage.report.files.Spelling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +44,8 @@ public record Instances(List<Path> paths) {
                 .toList();
         for (Path path : paths) {
             if (!exists(path)) {
-                throw new IOException(path
-                        + " does not exist. Name a saved snapshot, or the file or folder in the agent's option out=");
+                throw new IOException(path + " does not exist." + Spelling.hint(path)
+                        + " Name a saved snapshot, or the file or folder in the agent's option out=");
             }
         }
         return new Instances(paths);

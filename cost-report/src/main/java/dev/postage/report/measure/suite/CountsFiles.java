@@ -2,6 +2,7 @@ package dev.postage.report.measure.suite;
 
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.runs.Glob;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,8 +49,9 @@ final class CountsFiles {
         for (String name : named.isEmpty() ? defaultFolders() : named) {
             List<Path> found = find(name);
             if (found.isEmpty()) {
-                throw new IOException("no counts file matches " + name + ". "
-                        + advice(directory.resolve(name.replaceAll("[*?]", "_"))));
+                Path path = directory.resolve(name.replaceAll("[*?]", "_"));
+                String hint = Files.exists(path) || name.matches(".*[*?].*") ? "" : Spelling.hint(path);
+                throw new IOException("no counts file matches " + name + "." + hint + " " + advice(path));
             }
             files.addAll(found);
         }

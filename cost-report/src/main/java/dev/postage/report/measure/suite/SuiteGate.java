@@ -8,6 +8,7 @@ import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.cost.code.Renames;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
@@ -242,8 +243,8 @@ public record SuiteGate(
         SuiteBaseline source = named(baseline.get());
         Optional<SavedSuite> content = source.read();
         if (content.isEmpty() && savedBaseline.isEmpty()) {
-            throw new IOException("the baseline " + directory.relativize(source.file())
-                    + " does not exist. Save it with --save-baseline " + baseline.get());
+            throw new IOException("the baseline " + directory.relativize(source.file()) + " does not exist."
+                    + Spelling.hint(source.file(), ".tests") + " Save it with --save-baseline " + baseline.get());
         }
         return content;
     }

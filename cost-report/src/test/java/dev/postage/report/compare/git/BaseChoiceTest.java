@@ -67,6 +67,12 @@ final class BaseChoiceTest {
     }
 
     @Test
+    void suggestsTheBranchThatWasMeant() {
+        assertThatThrownBy(() -> choose(BaseChoice.mergeBase(Optional.of("mian"), environment, /* onServer= */ false)))
+                .hasMessageContainingAll("no commit 'mian'", "Did you mean 'main'?");
+    }
+
+    @Test
     void prefersTheTargetOfAPullRequestAndNeverGuessesAnother() throws Exception {
         environment.putAll(Map.of("GITHUB_BASE_REF", "", "SYSTEM_PULLREQUEST_TARGETBRANCH", "refs/heads/release"));
         assertThat(byDefault().description()).endsWith(", its merge base with origin/release");

@@ -1,0 +1,62 @@
+package dev.postage.report.files;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Suggests what a mistyped name stands for. A hint starts with a space, or is empty if no name is close. */
+public final class Spelling {
+    private static final int MAX_EDITS = 2;
+
+    private Spelling() {}
+
+    /** The closest of the known names, if a typo can explain the difference. */
+    public static Optional<String> nearest(String typed, Collection<String> known) {
+        int allowed = Math.min(MAX_EDITS, typed.replace("-", "").length() / 2);
+        return known.stream()
+                .filter(name -> !name.equals(typed) && Math.abs(name.length() - typed.length()) <= allowed)
+                .filter(name -> EditDistance.between(typed, name) <= allowed)
+                .min(Comparator.comparingInt(name -> EditDistance.between(typed, name)));
+    }
+
+    /** A question that offers the {@link #nearest} name. */
+    public static String hint(String typed, Collection<String> known) {
+        return nearest(typed, known)
+                .map(name -> " Did you mean '" + name + "'?")
+                .orElse("");
+    }
+
+    /** The same for a missing file, among those in its folder. */
+    public static String hint(Path missing) {
+        return hint(missing, "");
+    }
+
+    /** The same among the files with an ending that the user does not type, such as that of a baseline. */
+    public static String hint(Path missing, String ending) {
+        Path file = missing.toAbsolutePath();
+        if (file.getParent() == null) {
+            return "";
+        }
+        try (Stream<Path> siblings = Files.list(file.getParent())) {
+            List<String> names = siblings.filter(each -> each.toString().endsWith(ending))
+                    .map(each -> stem(each, ending))
+                    .sorted()
+                    .toList();
+            return hint(stem(file, ending), names);
+        } catch (IOException | UncheckedIOException e) {
+            // the error about the missing file is complete without a hint
+            return "";
+        }
+    }
+
+    private static String stem(Path file, String ending) {
+        String name = file.getFileName().toString();
+        return name.substring(0, name.length() - ending.length());
+    }
+}
