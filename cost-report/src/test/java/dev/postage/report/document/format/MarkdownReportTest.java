@@ -68,7 +68,7 @@ final class MarkdownReportTest {
                 .toList();
         List<ScenarioResult> results = new ArrayList<>();
         List<String> comments = new ArrayList<>();
-        for (int i = 1; i <= 25; i++) {
+        for (int i = 1; i <= 45; i++) {
             results.add(judge.judge(cost("s" + i, consumer(1, 1, 16)), List.of()));
             comments.add(MarkdownReport.render(
                     ReportDocument.of(new Report(results, false)).of(new Upgrade(jars, List.of()))));
