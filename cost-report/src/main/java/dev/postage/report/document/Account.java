@@ -1,6 +1,9 @@
 package dev.postage.report.document;
 
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
@@ -11,8 +14,10 @@ import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.account.ExitPolicy;
 import dev.postage.report.verdict.account.MissingTests;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,9 +126,9 @@ public record Account(ReportDocument report) {
                 && report.suites().stream().noneMatch(suite -> suite.checked().conclusive());
     }
 
-    /** The changed methods of all suites. */
+    /** The changed methods of all suites, each with its lambdas as one. */
     public List<ChangedCode> changedMethods() {
-        return methods(method -> true);
+        return withoutRepeats(methods(method -> true));
     }
 
     /**
@@ -131,6 +136,10 @@ public record Account(ReportDocument report) {
      * benchmarks give no costs of methods, so those that they list or blame count as checked too.
      */
     public List<ChangedCode> uncheckedMethods() {
+        return withoutRepeats(uncheckedCode());
+    }
+
+    private List<ChangedCode> uncheckedCode() {
         Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
         Set<MethodKey> inScenarios = report.measured().stream()
                 .filter(measured -> measured.before().isPresent() && of(measured) != Result.NOT_CHECKED)
@@ -142,7 +151,7 @@ public record Account(ReportDocument report) {
                                 .map(MethodGrowth::method)))
                 .collect(Collectors.toSet());
         Set<MethodKey> compared = ChangedMethod.in(report).stream()
-                .filter(method -> method.costs().stream()
+                .filter(method -> ownCosts(method)
                         .anyMatch(cost ->
                                 cost.before().isPresent() && cost.after().calls() > 0))
                 .map(method -> method.code().key())
@@ -163,16 +172,27 @@ public record Account(ReportDocument report) {
      * that it was measured, unless the exit code says otherwise.
      */
     public List<ChangedCode> unmeasuredMethods() {
-        boolean required =
-                report.suites().stream().anyMatch(suite -> suite.checked().required());
-        Set<MethodKey> measured = ChangedMethod.in(report).stream()
-                .filter(method ->
-                        !required && method.wasAdded() && !method.costs().isEmpty())
-                .map(method -> method.code().key())
+        if (report.upgrade().isEmpty()
+                || report.suites().stream().anyMatch(suite -> suite.checked().required())) {
+            return uncheckedMethods();
+        }
+        Set<MethodKey> measured = Stream.concat(
+                        methods(method -> method.measured().isPresent()).stream(),
+                        ChangedMethod.in(report).stream()
+                                .filter(method -> ownCosts(method).findAny().isPresent())
+                                .map(ChangedMethod::code))
+                .filter(code -> code.kind() == CodeChange.Kind.ADDED)
+                .map(ChangedCode::key)
                 .collect(Collectors.toSet());
-        return uncheckedMethods().stream()
+        return withoutRepeats(uncheckedCode().stream()
                 .filter(code -> !measured.contains(code.key()))
-                .toList();
+                .toList());
+    }
+
+    /** Anonymous classes share their costs, so only a suite's account knows which of them its tests ran. */
+    private static Stream<ChangedMethod.Compared> ownCosts(ChangedMethod method) {
+        boolean shared = SourceNames.isAnonymous(method.code().className());
+        return method.costs().stream().filter(cost -> !shared || !cost.in().equals(MethodWorkload.TESTS));
     }
 
     private List<ChangedCode> methods(Predicate<Checked.Method> chosen) {
@@ -182,6 +202,21 @@ public record Account(ReportDocument report) {
                 .map(Checked.Method::code)
                 .distinct()
                 .toList();
+    }
+
+    /** A lambda is part of its method, so it only stands in for a method that is not in the list. */
+    private static List<ChangedCode> withoutRepeats(List<ChangedCode> methods) {
+        Set<String> listed = methods.stream()
+                .filter(code -> !code.hasLambdaName())
+                .map(ChangedCode::family)
+                .collect(Collectors.toCollection(HashSet::new));
+        List<ChangedCode> kept = new ArrayList<>();
+        for (ChangedCode code : methods) {
+            if (!code.hasLambdaName() || listed.add(code.family())) {
+                kept.add(code);
+            }
+        }
+        return kept;
     }
 
     /** The large growth that no row's limits have caught. */

@@ -41,6 +41,16 @@ public record ChangedCode(
         return JarFamily.of(AcceptLine.nameOf(className, method));
     }
 
+    boolean hasLambdaName() {
+        return method.filter(name -> name.startsWith("lambda$") || name.contains("$lambda"))
+                .isPresent();
+    }
+
+    /** The same for a method, its overloads and their lambdas. */
+    public String family() {
+        return AcceptLine.ownerOf(AcceptLine.nameOf(className, method));
+    }
+
     MethodKey key() {
         return new MethodKey(className, method.orElse(""), descriptor.orElse(""));
     }

@@ -60,12 +60,14 @@ public record Checked(
      * A changed method.
      *
      * @param checked whether a checked row ran it
+     * @param measured present and true if only new or edited rows did
      */
-    public record Method(ChangedCode code, boolean checked) {}
+    public record Method(ChangedCode code, boolean checked, Optional<Boolean> measured) {}
 
     static Checked of(JudgedSuite judged) {
         SuiteAccount account = judged.account();
         Set<MethodKey> ran = account.changed().isEmpty() ? Set.of() : account.checkedCode(judged.tests());
+        Set<MethodKey> measured = account.changed().isEmpty() ? Set.of() : account.measuredCode(judged.tests());
         return new Checked(
                 account.isConclusive(judged.tests()),
                 account.unchecked().entrySet().stream()
@@ -75,7 +77,11 @@ public record Checked(
                         .toList(),
                 account.absent(),
                 account.changed().stream()
-                        .map(change -> new Method(ChangedCode.of(change), ran.contains(change.key())))
+                        .map(change -> new Method(
+                                ChangedCode.of(change),
+                                ran.contains(change.key()),
+                                Optional.of(true)
+                                        .filter(any -> measured.contains(change.key()) && !ran.contains(change.key()))))
                         .toList(),
                 account.outside(),
                 false,
@@ -127,9 +133,12 @@ public record Checked(
                 tests);
     }
 
+    /** A lambda keeps its line, which tells it from the others in its method. */
     Checked withPlaces(UnaryOperator<ChangedCode> place) {
         List<Method> methods = changedMethods.stream()
-                .map(it -> new Method(place.apply(it.code()), it.checked()))
+                .map(it -> it.code().hasLambdaName()
+                        ? it
+                        : new Method(place.apply(it.code()), it.checked(), it.measured()))
                 .toList();
         return new Checked(
                 conclusive,

@@ -4,6 +4,7 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,18 @@ public record SuiteAccount(
                         .filter(row -> row.runsBefore() > 0
                                 && !unchecked.containsKey(row.cost().method()))
                         .map(JudgedTest::cost)
+                        .toList())
+                .keySet();
+    }
+
+    /**
+     * The methods that ran in those of these rows that have nothing to be compared with, since they are new or edited.
+     */
+    public Set<MethodKey> measuredCode(List<JudgedTest> rows) {
+        Set<Unchecked> reasons = EnumSet.of(Unchecked.NEW, Unchecked.EDITED, Unchecked.OTHER_DATA);
+        return SuiteCost.methodCosts(rows.stream()
+                        .map(JudgedTest::cost)
+                        .filter(row -> reasons.contains(unchecked.get(row.method())))
                         .toList())
                 .keySet();
     }

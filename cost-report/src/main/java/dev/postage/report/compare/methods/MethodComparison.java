@@ -84,7 +84,7 @@ public final class MethodComparison {
         List<DoublingRule> rules = workloads.stream().map(DoublingRule::new).toList();
         return edits.methods().values().stream()
                 .map(method -> ChangedMethodBuilder.of(method, rules))
-                // a static initialiser is compared as startup, unless its lambdas ran
+                // a static initialiser is only listed for lambdas that ran
                 .filter(each ->
                         !each.rules().isEmpty() || !each.method().key().name().equals("<clinit>"))
                 .map(each -> each.build(

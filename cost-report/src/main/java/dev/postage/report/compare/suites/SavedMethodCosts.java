@@ -17,6 +17,7 @@ import dev.postage.report.verdict.cause.BaseCommit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,6 +133,7 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
         MethodWorkload sums =
                 new MethodWorkload(MethodWorkload.TESTS, new HashMap<>(), new HashMap<>(), new HashMap<>());
         Map<MethodKey, MethodKey> successors = edits.successors(Set.copyOf(methods));
+        Set<MethodKey> ranEdited = new HashSet<>();
         verdicts.forEach((module, suite) -> suite.tests().forEach(row -> {
             Optional<List<String>> entries =
                     suite.account().doesSameWork(row) ? entries(module, row.cost()) : Optional.empty();
@@ -144,11 +146,17 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
             for (InclusiveCost cost : row.cost().inclusive()) {
                 MethodKey key = MethodCost.keyOf(cost);
                 if (edits.methods().containsKey(key)) {
-                    sums.all().merge(key, MethodCost.of(cost), MethodCost::plus);
+                    if (edits.isEditedIn(key, cost.method().className())) {
+                        sums.all().merge(key, MethodCost.of(cost), MethodCost::plus);
+                        entries.ifPresent(any -> ranEdited.add(key));
+                    }
                     entries.ifPresent(any -> sums.after().merge(key, MethodCost.of(cost), MethodCost::plus));
                 }
             }
         }));
+        // the costs of an unchanged anonymous class say nothing about an edited one with the same key
+        sums.before().keySet().removeIf(key -> sums.after().containsKey(key) && !ranEdited.contains(key));
+        sums.after().keySet().retainAll(ranEdited);
         dropUnmeasured(sums, verdicts.values());
         return sums;
     }

@@ -28,9 +28,15 @@ public final class ChangedMethods {
     /** The identities of the methods that have left their class. */
     private final Set<String> departed = new HashSet<>();
 
+    /** The identities of today's methods by the stable name of their class, which anonymous classes share. */
+    private final Map<String, Set<String>> identities = new HashMap<>();
+
     private ChangedMethods(SavedCode before, ProjectCode now) {
         saved = before.allClasses();
         classes = now.files().byName();
+        classes.forEach((name, type) -> identities
+                .computeIfAbsent(SourceNames.stable(name), any -> new HashSet<>())
+                .addAll(type.methods().stream().map(CodeDiff::identity).toList()));
         saved.keySet().forEach(name -> comparable.add(SavedCode.topLevel(name)));
         if (before.inventory().complete()) {
             now.files().built().forEach(type -> comparable.add(SavedCode.topLevel(type.name())));
@@ -64,7 +70,7 @@ public final class ChangedMethods {
         List<SavedMethod> before = saved.getOrDefault(SourceNames.stable(type.name()), List.of());
         Set<String> known = before.stream().map(CodeDiff::identity).collect(Collectors.toSet());
         Set<String> names = before.stream().map(SavedMethod::name).collect(Collectors.toSet());
-        Set<String> present = type.methods().stream().map(CodeDiff::identity).collect(Collectors.toSet());
+        Set<String> present = identities.get(SourceNames.stable(type.name()));
         // an overload is new if the others of its name are still there
         Set<String> replaced = before.stream()
                 .filter(each -> !present.contains(CodeDiff.identity(each)))

@@ -20,11 +20,16 @@ import java.util.stream.Collectors;
 
 /** The {@link ChangedMethods} between two builds, as their authors see them: with their lambdas and changed lines. */
 public final class Edits {
+    private static final String STATIC_INITIALISER = "<clinit>";
+
     private final Renames renames;
     private final Map<String, List<SavedMethod>> saved;
     private final Map<String, CompiledClass> classes;
     private final List<CodeChange> changes;
     private final Map<MethodKey, EditedMethod> methods = new LinkedHashMap<>();
+
+    /** The classes in which each of those was edited. Anonymous classes share their keys. */
+    private final Map<MethodKey, Set<String>> editedIn = new HashMap<>();
 
     public Edits(SavedCode before, ProjectCode now) {
         renames = new Renames(before, now);
@@ -46,6 +51,13 @@ public final class Edits {
     /** The edited methods by their keys, sorted by class. */
     public Map<MethodKey, EditedMethod> methods() {
         return Collections.unmodifiableMap(methods);
+    }
+
+    /**
+     * Whether one of the {@link #methods} was edited in this class, and not just in another anonymous class beside it.
+     */
+    public boolean isEditedIn(MethodKey method, String className) {
+        return editedIn.getOrDefault(method, Set.of()).contains(className);
     }
 
     /** Maps the stable keys of the earlier side's methods to the edited methods that they have become. */
@@ -86,6 +98,10 @@ public final class Edits {
                 .collect(Collectors.groupingBy(
                         each -> owners.of(each.key().name(), each.key().descriptor())));
         for (CodeChange change : inClass) {
+            if (change.key().name().equals(STATIC_INITIALISER)) {
+                // it is compared as startup, so only its lambdas have costs of their own
+                continue;
+            }
             String owner = owners.of(change.key().name(), change.key().descriptor());
             String[] names = owner.split("\\.", 2);
             MethodKey key = new MethodKey(type.name(), names[0], names[1]);
@@ -96,7 +112,9 @@ public final class Edits {
                         .map(MethodCode.SourceLine::number)
                         .filter(line -> line > 0)
                         .forEach(lines::add);
-                changed.addAll(newLines.getOrDefault(part.key(), Collections.emptyNavigableSet()));
+                if (!part.key().name().equals(STATIC_INITIALISER)) {
+                    changed.addAll(newLines.getOrDefault(part.key(), Collections.emptyNavigableSet()));
+                }
             }
             CodeChange.Kind kind = inClass.stream()
                     .filter(each -> each.key().equals(key))
@@ -112,6 +130,8 @@ public final class Edits {
                     false,
                     Optional.empty(),
                     Optional.empty());
+            editedIn.computeIfAbsent(SourceNames.stable(key), any -> new HashSet<>())
+                    .add(type.name());
             methods.putIfAbsent(
                     SourceNames.stable(key),
                     new EditedMethod(SourceNames.stable(key), whole, lines, changed, kept.get(owner)));

@@ -50,6 +50,13 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
         return (className + written.map(name -> "#" + name).orElse("")).replace('$', '.');
     }
 
+    /**
+     * Turns the {@linkplain #nameOf name} of a lambda in a constructor or a static initialiser into that of its method.
+     */
+    public static String ownerOf(String name) {
+        return name.replaceFirst("#(new|_init_)$", "#<init>").replaceFirst("#static$", "#<clinit>");
+    }
+
     /** Whether it is about this name, also as a terminal that only knows ASCII prints it. */
     public boolean names(String name) {
         return causes().stream().map(AcceptLine::plain).anyMatch(spellings(name)::contains);

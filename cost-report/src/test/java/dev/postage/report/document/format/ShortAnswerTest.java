@@ -2,6 +2,8 @@ package dev.postage.report.document.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
@@ -9,6 +11,7 @@ import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.MeasuredPlaces;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
+import dev.postage.report.verdict.accept.Acceptance;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +48,9 @@ final class ShortAnswerTest {
 
     private final List<ChangedMethod> methods = new ArrayList<>();
     private final List<String> account = new ArrayList<>();
+    private List<ChangedMethod.Remedy> advice = List.of();
+    private Optional<Acceptance> acceptance = Optional.empty();
+    private String moreLimits = "";
 
     @Test
     void passesANewMethodWithItsTest() throws Exception {
@@ -66,11 +72,72 @@ final class ShortAnswerTest {
     }
 
     @Test
+    void countsLambdasAsPartOfTheirMethod() throws Exception {
+        change(CodeChange.Kind.ADDED, "shop.Till", "clean", "()V", Optional.empty(), 5);
+        change(CodeChange.Kind.ADDED, "shop.Till", "<init>", "()V", Optional.empty(), 5);
+        for (String lambda : List.of("lambda$clean$0", "lambda$clean$1", "lambda$new$2", "clean$lambda$3")) {
+            account.add("{\"checked\": false, \"measured\": true, \"code\": "
+                    + CODE.formatted("added", "shop.Till", lambda, "()V") + "}");
+        }
+
+        assertThat(TerminalReport.render(report(false), false))
+                .contains("; 2 changed methods: 2 new (exit code 0)")
+                .doesNotContain("NOT CHECKED", "lambda");
+    }
+
+    @Test
+    void namesALambdaThatNoTestRanAtItsOwnLine() throws Exception {
+        change(CodeChange.Kind.CHANGED, "shop.Till", "clean", "()V", Optional.of(100L), 100);
+        unchecked("lambda$clean$0");
+        unchecked("lambda$clean$1");
+
+        assertThat(TerminalReport.render(report(false), false))
+                .contains("measured it: Till.lambda$clean$0(Till.java:3).", "; 1 changed method: 1 not checked");
+    }
+
+    @Test
+    void givesTheSameAdviceOnce() throws Exception {
+        for (int line = 1; line <= 5; line++) {
+            advice = List.of(new ChangedMethod.Remedy("regex", line, "Compiles a pattern.", "Keep it."));
+            change(CodeChange.Kind.ADDED, "shop.Till", "check" + line, "()V", Optional.empty(), 5);
+        }
+
+        assertThat(TerminalReport.render(report(false), false))
+                .containsOnlyOnce("Keep it.")
+                .contains("Till.java:1, Till.java:2, Till.java:3 and 2 more lines: Compiles a pattern.");
+    }
+
+    @Test
+    void saysWhatGrewIfTheRowOfAFailingMethodCannot() throws Exception {
+        acceptance = Optional.of(new Acceptance(
+                "shop.Till#add",
+                false,
+                "+900%",
+                Optional.empty(),
+                "shop.TillTest.t1",
+                Metric.BYTES,
+                new Amount(100, 1),
+                new Amount(900, 1),
+                Optional.empty()));
+        change(CodeChange.Kind.CHANGED, "shop.Till", "add", "(I)V", Optional.of(100L), 100);
+
+        assertThat(TerminalReport.render(report(true), false)).containsPattern("Till.add.* same +FAIL \\(bytes\\)\n");
+    }
+
+    @Test
+    void theEvidenceShowsEachMetricBeforeItRepeatsOne() throws Exception {
+        change(CodeChange.Kind.CHANGED, "shop.Till", "add", "(I)V", Optional.of(100L), 150);
+        moreLimits = "," + LIMIT.formatted("bytes", "broken", 200);
+
+        assertThat(MarkdownReport.render(report(true))).contains("| objects |", "| instructions |", "| bytes |");
+    }
+
+    @Test
     void manyHarmlessMethodsStillGetAShortAnswer() throws Exception {
         for (int i = 0; i < 60; i++) {
             change(CodeChange.Kind.CHANGED, "shop.Till", "method" + i, "()V", Optional.of(100L), 90);
         }
-        account.add("{\"checked\": false, \"code\": " + CODE.formatted("added", "shop.Till", "unused", "()V") + "}");
+        unchecked("unused");
         String text = TerminalReport.render(report(false), false);
         String comment = MarkdownReport.render(report(false));
 
@@ -113,6 +180,10 @@ final class ShortAnswerTest {
                 .doesNotContain("<details>", "Exit code");
     }
 
+    private void unchecked(String method) {
+        account.add("{\"checked\": false, \"code\": " + CODE.formatted("added", "shop.Till", method, "()V") + "}");
+    }
+
     private void change(
             CodeChange.Kind kind, String type, String name, String descriptor, Optional<Long> before, long now) {
         ChangedMethod.Compared cost = new ChangedMethod.Compared(
@@ -123,14 +194,7 @@ final class ShortAnswerTest {
         ChangedCode code = new ChangedCode(
                 kind, type, Optional.of(name), Optional.of(descriptor), Optional.of("Till.java"), Optional.of(7));
         methods.add(new ChangedMethod(
-                code,
-                List.of(cost),
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Optional.empty()));
+                code, List.of(cost), Optional.empty(), false, acceptance, List.of(), advice, Optional.empty()));
         account.add("{\"checked\": " + before.isPresent() + ", \"code\": "
                 + CODE.formatted(kind == CodeChange.Kind.ADDED ? "added" : "changed", type, name, descriptor) + "}");
     }
@@ -145,7 +209,7 @@ final class ShortAnswerTest {
         String json = SUITE.formatted(
                 failing ? 3 : 0,
                 forEachTest(TEST),
-                forEachTest(limits),
+                forEachTest(limits + moreLimits),
                 failing ? cause : "",
                 String.join(",", account));
         return MeasuredPlaces.applyTo(ReportDocument.merged(Map.of("tests", ReportDocument.read(json)))

@@ -1,7 +1,10 @@
 package dev.postage.report.document.section.comparison;
 
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
@@ -13,13 +16,18 @@ import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.ChangedMethodWords;
+import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -28,6 +36,8 @@ import java.util.stream.Stream;
 /** The table of what each changed method costs, with the notices and the advice on them. */
 public final class ChangedMethodSections {
     private static final int MAX_NAMED = 3;
+    private static final Set<MetricType> COLUMNS =
+            Set.of(MetricType.INSTRUCTIONS, MetricType.OBJECTS, MetricType.SQL_STATEMENTS);
     private static final Text NOTICE = Text.of("notice").in(Tone.WARNING);
 
     private final ReportDocument report;
@@ -36,19 +46,29 @@ public final class ChangedMethodSections {
     /** What the rest of the report says about a method, by its name in a {@code Postage-Accept} line. */
     private final Map<String, Text> marks = new HashMap<>();
 
+    /** The metric that fails a method, by the same name, if the table has no column for it. */
+    private final Map<String, MetricId> unseen = new HashMap<>();
+
     public ChangedMethodSections(ReportDocument report) {
         this.report = report;
         report.suites().stream()
                 .flatMap(suite -> suite.notices().stream())
                 .map(TestSuite.Cause::code)
-                .forEach(code -> marks.put(AcceptLine.nameOf(code.className(), code.method()), NOTICE));
-        new Account(report)
-                .acceptances()
-                .forEach(each -> marks.put(
-                        each.cause(),
-                        each.accepted()
-                                ? Text.of("accepted").in(Tone.WARNING)
-                                : Text.of("FAIL").in(Tone.BAD)));
+                .forEach(code -> marks.put(code.family(), NOTICE));
+        for (Acceptance each : new Account(report).acceptances()) {
+            String name = AcceptLine.ownerOf(each.cause());
+            marks.put(
+                    name,
+                    each.accepted()
+                            ? Text.of("accepted").in(Tone.WARNING)
+                            : Text.of("FAIL").in(Tone.BAD));
+            if (!COLUMNS.contains(each.metric().type())) {
+                unseen.put(name, each.metric());
+            }
+        }
+        ChangedMethod.in(report).stream()
+                .filter(method -> method.costs().stream().anyMatch(ChangedMethod.Compared::hasGrown))
+                .forEach(method -> unseen.remove(method.cause()));
         measured = ChangedMethod.in(report).stream()
                 .filter(method -> !method.costs().isEmpty())
                 .sorted(Comparator.comparing(
@@ -60,7 +80,10 @@ public final class ChangedMethodSections {
     /** The table opens the report, unless something else fails it. */
     public List<Section> sections() {
         Content brief = measured.isEmpty() ? new Content() : new Content().add(table(1));
-        brief.items("finding", measured.stream().flatMap(this::sentences).toList())
+        brief.items(
+                        "finding",
+                        Stream.concat(measured.stream().flatMap(this::doubling), advice())
+                                .toList())
                 .items(Tone.WARNING, unmeasured());
         Content rest = measured.stream().anyMatch(method -> method.costs().size() > 1)
                 ? new Content().add(table(Integer.MAX_VALUE))
@@ -111,35 +134,47 @@ public final class ChangedMethodSections {
         return mark(method, method.costs().get(0));
     }
 
-    /** A mark belongs to a name, which overloads share, and its row must show the growth. */
+    /**
+     * A mark belongs to a name, which overloads share, so its row must show the growth, or else the mark says what
+     * grew.
+     */
     private Text mark(ChangedMethod method, ChangedMethod.Compared cost) {
         if (!cost.hasGrown()) {
-            return Text.EMPTY;
+            return Optional.ofNullable(unseen.get(method.cause()))
+                    .map(metric -> marks.get(method.cause()).then(" (" + MetricWords.name(metric) + ")"))
+                    .orElse(Text.EMPTY);
         }
         return marks.getOrDefault(method.cause(), method.doubled().isPresent() ? NOTICE : Text.EMPTY);
     }
 
     /** A method that is the cause of a failure or another notice gets no second sentence. */
-    private Stream<Text> sentences(ChangedMethod method) {
+    private Stream<Text> doubling(ChangedMethod method) {
         ChangedMethodWords words = new ChangedMethodWords(method);
-        Stream<Text> doubling = words
+        return words
                 .doubling()
                 .filter(any -> method.fails() || !marks.containsKey(method.cause()))
                 .map(Text.code(words.name())::then)
                 .stream();
-        return Stream.concat(
-                doubling,
-                method.advice().stream()
-                        .map(advice -> Text.code(method.code().file().orElse("") + ":" + advice.line())
-                                .then(": " + advice.problem() + " " + advice.remedy())));
+    }
+
+    /** Each piece of advice once, after the lines that it applies to. */
+    private Stream<Text> advice() {
+        Map<String, List<String>> places = new LinkedHashMap<>();
+        for (ChangedMethod method : measured) {
+            method.advice()
+                    .forEach(advice -> places.computeIfAbsent(
+                                    advice.problem() + " " + advice.remedy(), any -> new ArrayList<>())
+                            .add(method.code().file().orElse("") + ":" + advice.line()));
+        }
+        return places.entrySet().stream()
+                .map(each -> Text.code(PlainText.abridged(each.getValue(), ", ", MAX_NAMED, "line"))
+                        .then(": " + each.getKey()));
     }
 
     /** The note on unchecked methods names most of those that have no cost. */
     private List<String> unmeasured() {
         Set<String> named = new Account(report)
-                .uncheckedMethods().stream()
-                        .map(code -> AcceptLine.nameOf(code.className(), code.method()))
-                        .collect(Collectors.toSet());
+                .uncheckedMethods().stream().map(ChangedCode::family).collect(Collectors.toSet());
         List<String> names = ChangedMethod.in(report).stream()
                 .filter(method -> method.costs().isEmpty() && !named.contains(method.cause()))
                 .map(method -> new ChangedMethodWords(method).name())

@@ -61,11 +61,12 @@ public record ChangedSourceSection(ReportDocument report, Optional<Function<Stri
         method.lines().stream()
                 .filter(line -> code.containsKey(line.line()) || line.runs() > 0)
                 .forEach(line -> rows.put(line.line(), row(method, line, Optional.ofNullable(code.get(line.line())))));
+        String change = new ChangedMethodWords(method).change(method.costs().get(0));
         return new Listings.Listing(
                 method.code().className(),
                 id,
                 SourceIndex.title(method.code().className(), name) + ": "
-                        + new ChangedMethodWords(method).change(method.costs().get(0)),
+                        + (change.equals("same") ? "the same number of instructions" : change),
                 text.map(SourceText::path).orElse(file),
                 text.isPresent() || files.isEmpty()
                         ? ""

@@ -24,10 +24,13 @@ import dev.postage.report.verdict.Severity;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -209,12 +212,25 @@ final class SuiteTables {
         return table;
     }
 
-    /** Queries and waits lead, and otherwise the largest change. Instructions come second at the latest. */
+    /**
+     * Queries and waits lead, and otherwise the largest change. Instructions come second at the latest, and every
+     * metric has a row before any has two.
+     */
     static List<CheckRow> ranked(List<CheckRow> rows) {
         List<CheckRow> ranked = new ArrayList<>(rows);
         ranked.sort(Comparator.comparing((CheckRow row) -> !row.leads())
                 .thenComparingInt(row -> Severity.rank(row.check().measure().id()))
                 .thenComparing(CheckRow::check, LARGEST_CHANGE_FIRST));
+        Set<MetricId> seen = new HashSet<>();
+        List<CheckRow> repeats = new ArrayList<>();
+        for (Iterator<CheckRow> each = ranked.iterator(); each.hasNext(); ) {
+            CheckRow row = each.next();
+            if (!seen.add(row.check().measure().id()) && !row.leads()) {
+                repeats.add(row);
+                each.remove();
+            }
+        }
+        ranked.addAll(repeats);
         int work =
                 ranked.stream().map(row -> row.check().measure().id()).toList().indexOf(Metric.INSTRUCTIONS);
         if (work > 1) {
