@@ -1,7 +1,6 @@
 package dev.postage.report.baseline;
 
 import dev.postage.report.files.OutputFile;
-import dev.postage.report.files.Spelling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,11 +49,6 @@ public final class Baselines {
                     + "': use a letter or digit, then at most 99 letters, digits, dots, dashes and underscores");
         }
         return folder.resolve(name + ".txt");
-    }
-
-    /** A {@linkplain Spelling hint} at the baseline that was probably meant; empty if this one exists. */
-    public String hint(String name) {
-        return Files.exists(file(name)) ? "" : Spelling.hint(file(name), ".txt");
     }
 
     /**

@@ -153,7 +153,9 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
 
     /** The message of a file system error is often just the file name, so this adds the kind of error. */
     private static String sentence(Exception failure) {
-        if (failure instanceof NoSuchFileException missing && missing.getFile() != null) {
+        if (failure instanceof NoSuchFileException missing
+                && missing.getFile() != null
+                && missing.getFile().equals(missing.getMessage())) {
             return "there is no file " + missing.getFile() + "." + Spelling.hint(Path.of(missing.getFile()));
         }
         return failure instanceof java.nio.file.FileSystemException

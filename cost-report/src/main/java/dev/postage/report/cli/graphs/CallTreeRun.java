@@ -132,7 +132,7 @@ public record CallTreeRun(
         return subject.baselines()
                 .storedTree(baseline, scenario)
                 .orElseThrow(() -> new IOException("the baseline '" + baseline + "' has no call paths for '" + scenario
-                        + "' in " + file + "." + subject.baselines().hint(baseline)
+                        + "' in " + file + "." + Requests.baselineHint(subject.baselines(), baseline)
                         + " Run this command on the earlier code with --save-baseline " + baseline));
     }
 

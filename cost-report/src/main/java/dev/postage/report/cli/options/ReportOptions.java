@@ -153,10 +153,12 @@ public final class ReportOptions {
         Optional<BaselineFile> compared = baseline.isEmpty()
                 ? Optional.empty()
                 : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
-        baseline.map(Requests::baselineName)
-                .filter(name -> !baselines.hint(name).isEmpty())
-                .ifPresent(
-                        name -> session.console().note("there is no baseline '" + name + "'." + baselines.hint(name)));
+        if (baseline.isPresent()) {
+            String hint = Requests.baselineHint(baselines, baseline.get());
+            if (!hint.isEmpty()) {
+                session.console().note("there is no baseline '" + baseline.get() + "'." + hint);
+            }
+        }
         Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
         ReportWriter writer = new ReportWriter(
                 writer(session.console()).showingLines(lines.orElse(false)),

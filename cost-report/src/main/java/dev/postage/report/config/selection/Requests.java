@@ -1,11 +1,14 @@
 package dev.postage.report.config.selection;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.files.Spelling;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.Request;
 import dev.postage.report.verdict.ComplexityLimits;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 
@@ -77,5 +80,11 @@ public final class Requests {
                     + "': start with a letter or digit, then use only letters, digits, dots, dashes and underscores");
         }
         return name;
+    }
+
+    /** A {@linkplain Spelling hint} at the baseline that a valid name probably stands for; empty if it exists. */
+    public static String baselineHint(Baselines baselines, String name) {
+        Path file = baselines.file(name);
+        return Files.exists(file) ? "" : Spelling.hint(file, ".txt");
     }
 }
