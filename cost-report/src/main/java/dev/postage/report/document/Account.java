@@ -204,7 +204,7 @@ public record Account(ReportDocument report) {
                 .toList();
     }
 
-    /** A lambda is part of its method, so it only stands in for a method that is not in the list. */
+    /** Lists each method once. A lambda is kept only if neither its method nor another of its lambdas is listed. */
     private static List<ChangedCode> withoutRepeats(List<ChangedCode> methods) {
         Set<String> listed = methods.stream()
                 .filter(code -> !code.hasLambdaName())

@@ -1,5 +1,6 @@
 package dev.postage.report.document;
 
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.ExitCode;
@@ -77,11 +78,7 @@ public record Checked(
                         .toList(),
                 account.absent(),
                 account.changed().stream()
-                        .map(change -> new Method(
-                                ChangedCode.of(change),
-                                ran.contains(change.key()),
-                                Optional.of(true)
-                                        .filter(any -> measured.contains(change.key()) && !ran.contains(change.key()))))
+                        .map(change -> method(change, ran, measured))
                         .toList(),
                 account.outside(),
                 false,
@@ -89,6 +86,12 @@ public record Checked(
                 List.of(),
                 List.of(),
                 Optional.empty());
+    }
+
+    private static Method method(CodeChange change, Set<MethodKey> ran, Set<MethodKey> measured) {
+        boolean checked = ran.contains(change.key());
+        boolean onlyMeasured = !checked && measured.contains(change.key());
+        return new Method(ChangedCode.of(change), checked, onlyMeasured ? Optional.of(true) : Optional.empty());
     }
 
     Checked requiring(boolean allChanges) {
