@@ -49,8 +49,9 @@ public record ProjectTests(
      *
      * @param root the copy, which exists until the command ends
      * @param classFolders those of its main code
+     * @param failure why some tests did not run to their end, or lost their counts
      */
-    public record Counted(SuiteCost suite, Path root, List<Path> classFolders) {}
+    public record Counted(SuiteCost suite, Path root, List<Path> classFolders, Optional<String> failure) {}
 
     /**
      * Counts the tests, including those that fail.
@@ -72,8 +73,8 @@ public record ProjectTests(
         Path original = repository.map(WorkingCopy::root).orElse(top).toRealPath();
         Path root = Files.createDirectory(folder.resolve("checkout"))
                 .resolve(Objects.toString(original.getFileName(), "project"));
-        Build build =
-                new Build(root, original.relativize(directory.toRealPath()).toString(), buildArguments, false, cleanup);
+        Build build = new Build(
+                root, original.relativize(directory.toRealPath()).toString(), buildArguments, false, cleanup, steps);
         if (repository.isPresent()) {
             repository.get().include(included);
             build.hide(repository.get().included());
@@ -85,10 +86,10 @@ public record ProjectTests(
         steps.step("building the project");
         Path classCache = new ResultCache(environment).classFolder(original).orElse(folder);
         SuiteAgent agent = new SuiteAgent(AgentJar.loadable(), classCache, List.of(option));
-        BuildResult result = build.run(TestSelection.ordinary(List.of(), Set.of(), Optional.of(agent)), true, done -> {
-            steps.step("running the tests");
-            steps.detail(PlainText.counted(done, "test") + " done");
-        });
+        BuildResult result = build.runFirst(
+                TestSelection.ordinary(List.of(), Set.of(), Optional.of(agent)),
+                "running the tests",
+                () -> copy(original, root, folder));
         steps.step("reading the counts");
         return read(result, root);
     }
@@ -125,8 +126,7 @@ public record ProjectTests(
                 .sorted()
                 .toList();
         if (folders.isEmpty()) {
-            throw new LaunchException(result.breakdown()
-                    .map(reason -> "the build failed: " + reason + ".\n" + result.troubleshooting())
+            throw new LaunchException(breakdown(result)
                     .orElse("the build ran no tests. If they need a profile, goal or task, name it:"
                             + " postage count --tests -- verify"));
         }
@@ -138,13 +138,21 @@ public record ProjectTests(
                 layouts.stream().flatMap(layout -> layout.tests().stream()).toList(),
                 List.of());
         BuildFolders build = new BuildFolders(root, result.modules().get(0).output(), all);
-        return new Counted(SuiteReader.read(root, folders, build), root, all.main());
+        return new Counted(SuiteReader.read(root, folders, build), root, all.main(), breakdown(result));
+    }
+
+    private static Optional<String> breakdown(BuildResult result) throws IOException {
+        Optional<String> lost = result.lostCounts()
+                ? Optional.of("a test JVM ended before it had written its counts")
+                : Optional.empty();
+        return result.breakdown()
+                .map(reason -> "the build failed: " + reason)
+                .or(() -> lost)
+                .map(reason -> reason + ".\n" + result.troubleshooting());
     }
 
     private void addNotes(BuildResult result) {
-        result.breakdown()
-                .ifPresent(reason -> notes.accept("some modules are missing, because the build failed: " + reason + ". "
-                        + result.troubleshooting()));
+
         List<String> failed = TestOutcomes.of(result).failures().keySet().stream()
                 .map(ReportedTest::label)
                 .toList();

@@ -109,6 +109,28 @@ final class CompareFirstLookIT {
     }
 
     @Test
+    void failsIfATestJvmIsKilledButListsWhatItHas() throws Exception {
+        shop.build(/* maven= */ true, "<reuseForks>false</reuseForks><runOrder>alphabetical</runOrder>");
+        shop.write(
+                "src/main/java/Till.java",
+                "public class Till { static Object add() { return \"a b\".split(\" +\"); } }");
+        String test =
+                "public class %s { @org.junit.Test public void adds() { for (int i = 0; i < 9; i++) Till.add(); %s } }";
+        shop.write("src/test/java/ATest.java", test.formatted("ATest", ""));
+        shop.write("src/test/java/BTest.java", test.formatted("BTest", "Runtime.getRuntime().halt(137);"));
+
+        assertThat(shop.postage("count").ends(1).out()).contains("Till.add(Till.java:1)", "the build failed");
+    }
+
+    @Test
+    void showsAnErrorThatOnlyACleanBuildHas() throws Exception {
+        shop.build(/* maven= */ true, "");
+        shop.write("mvnw", "[ -f woven ] && exec mvn \"$@\"; touch woven; echo '[ERROR] cannot weave'; exit 1");
+
+        assertThat(shop.postage("count").ends(1).err()).contains("cannot weave");
+    }
+
+    @Test
     void listsRepeatedStatementsAndDrawsTheSameProject() throws Exception {
         shop.build(/* maven= */ false, "dependencies { implementation 'com.h2database:h2:2.3.232' }");
         shop.write("src/main/java/Stock.java", """

@@ -4,7 +4,6 @@ import dev.postage.report.compare.ProjectTests;
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SuiteLineCosts;
 import dev.postage.report.document.TestSuite;
@@ -16,12 +15,15 @@ import dev.postage.report.measure.WasteSearch;
 import dev.postage.report.measure.suite.SuiteLineSearch;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.SourceVersion;
+import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.suite.SuiteJudge;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** What {@code count}, {@code report} and {@code flame} do with the tests of a Maven or Gradle project. */
 public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArguments, List<String> included) {
@@ -44,7 +46,8 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
     }
 
     /**
-     * Lists the most expensive lines of the main code.
+     * Lists the most expensive lines of the main code. If the build did not finish, the report fails, but has the
+     * lines so far.
      *
      * @throws LaunchException if the project cannot be built, or its tests run none of its main code
      * @throws IOException if a file cannot be read or written
@@ -62,11 +65,19 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
                                 .orElse(SourceVersion.unknown(file + " was not found, or is in several modules.")))
                 .in(counted.suite());
         if (lines.costliest().isEmpty()) {
-            throw new LaunchException("the tests ran no lines of the main code that Postage can count."
-                    + " Check that it is compiled with line numbers, and that the tests do not run with -Xint");
+            throw new LaunchException(
+                    counted.failure()
+                            .orElse(
+                                    "the tests ran no lines of the main code that Postage can count."
+                                            + " Check that it is compiled with line numbers, and that the tests do not run with -Xint"));
         }
         JudgedSuite judged = new SuiteJudge(Optional.empty(), List.of()).judge(counted.suite());
         ReportDocument report = ReportDocument.of(TestSuite.of(judged, false, Optional.of(lines)));
+        if (counted.failure().isPresent()) {
+            Failed rest = new Failed("some tests", counted.failure().get().replace('\n', ' '));
+            report = ReportDocument.merged(new TreeMap<>(
+                    Map.of("tests", report, "build", ReportDocument.of(new Report(List.of(rest), false)))));
+        }
         writer.print(report, false);
         writer.writeFiles(report);
         return report;
@@ -75,13 +86,17 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
     /**
      * Draws the call paths of the tests.
      *
-     * @throws LaunchException if the project cannot be built
+     * @throws LaunchException if the build does not finish; the tests that did are drawn first
      * @throws IOException if a file cannot be read or written
      */
     public void draw(SuiteFlame graph) throws LaunchException, IOException, InterruptedException {
-        SuiteCost suite = count("tree=on").suite();
-        graph.requireData(suite);
-        graph.write(suite).ifPresent(console::note);
+        ProjectTests.Counted counted = count("tree=on");
+        graph.requireData(counted.suite());
+        graph.write(counted.suite()).ifPresent(console::note);
+        if (counted.failure().isPresent()) {
+            throw new LaunchException(
+                    "the graph is incomplete, because " + counted.failure().get());
+        }
     }
 
     private ProjectTests.Counted count(String option) throws LaunchException, IOException, InterruptedException {

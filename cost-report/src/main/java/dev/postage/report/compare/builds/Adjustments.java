@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param forked whether tests were moved out of Maven's own JVM
  * @param onOtherJdks the test tasks that were left out, because their module's first one uses another JDK
  * @param otherTests the goals or tasks that would run further tests
+ * @param rewritten the names of the source files whose lines the build has moved
  */
 public record Adjustments(
         boolean counted,
@@ -22,7 +23,10 @@ public record Adjustments(
         List<String> newerJava,
         boolean forked,
         List<String> onOtherJdks,
-        List<String> otherTests) {
+        List<String> otherTests,
+        List<String> rewritten) {
+
+    private static final int MAX_NAMED = 3;
 
     /** What the user should know even if all went well. */
     public List<String> notes() {
@@ -33,6 +37,10 @@ public record Adjustments(
         if (!onOtherJdks.isEmpty()) {
             notes.add("NOT CHECKED, because a module is counted on one JDK only: " + String.join(", ", onOtherJdks)
                     + ".");
+        }
+        if (!rewritten.isEmpty()) {
+            notes.add("The build rewrites " + PlainText.abridged(rewritten, ", ", MAX_NAMED, "file")
+                    + ", so line numbers may differ from yours. Run the build once yourself to get the same files.");
         }
         return notes;
     }

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,11 +32,17 @@ public final class Build {
     private final boolean scenarios;
     private final Secrets secrets;
     private final Cleanup cleanup;
+    private final Steps steps;
     private final TestJdks jdks = new TestJdks();
     private List<Path> changed = List.of();
     private Optional<Path> folder = Optional.empty();
     private Extent extent = new Extent(/* whole= */ false, /* plain= */ false);
     private boolean first = true;
+
+    /** Writes the files of the current commit to the checkout's folder, which does not exist then. */
+    public interface Sources {
+        void checkOut() throws LaunchException, IOException, InterruptedException;
+    }
 
     /** The shortcuts that a build has to do without, as in the settings of the {@link BuildExchange}. */
     private record Extent(boolean whole, boolean plain) {}
@@ -47,7 +53,8 @@ public final class Build {
      * @param arguments the user's, for the build tool
      * @param scenarios whether to build what scenarios and cost tests need
      */
-    public Build(Path checkout, String prefix, List<String> arguments, boolean scenarios, Cleanup cleanup) {
+    public Build(
+            Path checkout, String prefix, List<String> arguments, boolean scenarios, Cleanup cleanup, Steps steps) {
         this.prefix = prefix;
         this.checkout = checkout;
         this.exchange = new BuildExchange(checkout.getParent().resolveSibling("exchange"));
@@ -57,6 +64,7 @@ public final class Build {
                 .addArguments(
                         arguments.stream().filter(SETTING.asMatchPredicate()).toList());
         this.cleanup = cleanup;
+        this.steps = steps;
     }
 
     /** Whether a folder has a build file of Maven or Gradle. */
@@ -89,17 +97,15 @@ public final class Build {
     }
 
     /**
-     * Builds what is not built yet, and runs tests. A module that fails does not stop the others.
+     * Builds a commit for the first time, and runs tests. A module that fails does not stop the others.
      *
-     * @param fresh whether this commit has not been built before
-     * @param testsDone gets the number of finished tests now and then, on another thread
+     * @param step what the user is told while tests run
      * @throws LaunchException if there is no build file, the tool cannot be started, or it would write outside the
      *     checkout
      */
-    public BuildResult run(TestSelection tests, boolean fresh, LongConsumer testsDone)
+    public BuildResult runFirst(TestSelection tests, String step, Sources sources)
             throws LaunchException, IOException, InterruptedException {
-
-        BuildResult result = runOnce(tests, testsDone);
+        BuildResult result = run(tests, step, SourceLengths.in(checkout));
         // both sides must be packaged alike, so the first one decides
         boolean mayNeedMore = first
                 && (!result.unreached().isEmpty()
@@ -107,24 +113,38 @@ public final class Build {
         first = false;
         if (mayNeedMore && broken(result) > 0) {
             // a module may need a sibling's jar rather than its classes, or a sibling that it does not declare
-            result = retry(result, new Extent(/* whole= */ true, /* plain= */ false), tests, testsDone);
+            result = retry(result, new Extent(/* whole= */ true, /* plain= */ false), tests, step, sources);
         }
-        if (fresh && !extent.plain() && broken(result) > 0) {
+        if (!extent.plain() && broken(result) > 0) {
             // without the optimising compiler, javac needs more stack
-            result = retry(result, new Extent(extent.whole() || mayNeedMore, /* plain= */ true), tests, testsDone);
+            result = retry(result, new Extent(extent.whole() || mayNeedMore, /* plain= */ true), tests, step, sources);
         }
         return result;
     }
 
-    /** Keeps the greater extent, and its result, if more modules build with it. */
-    private BuildResult retry(BuildResult before, Extent greater, TestSelection tests, LongConsumer testsDone)
+    /** Runs tests of a commit that {@link #runFirst} has built. */
+    public BuildResult runAgain(TestSelection tests, String step)
+            throws LaunchException, IOException, InterruptedException {
+        return run(tests, step, new SourceLengths(Map.of()));
+    }
+
+    /**
+     * Keeps the greater extent, and its result, if more modules build with it. It starts from a new checkout, because a
+     * plugin that has failed may take its own leftovers for finished work.
+     */
+    private BuildResult retry(BuildResult before, Extent greater, TestSelection tests, String step, Sources sources)
             throws LaunchException, IOException, InterruptedException {
         Extent smaller = extent;
         extent = greater;
-        BuildResult result = runOnce(tests, testsDone);
+        Path attempts = Files.createTempDirectory(exchange.folder(), "attempts");
+        Files.move(checkout, attempts.resolve("first"));
+        sources.checkOut();
+        BuildResult result = run(tests, step, SourceLengths.in(checkout));
         if (broken(result) < broken(before)) {
             return result;
         }
+        Files.move(checkout, attempts.resolve("second"));
+        Files.move(attempts.resolve("first"), checkout);
         extent = smaller;
         return before;
     }
@@ -135,7 +155,7 @@ public final class Build {
                 .count();
     }
 
-    private BuildResult runOnce(TestSelection tests, LongConsumer testsDone)
+    private BuildResult run(TestSelection tests, String step, SourceLengths sources)
             throws LaunchException, IOException, InterruptedException {
         request(tests);
         BuildTool tool = isMaven() ? MavenTool.in(folder(), checkout, cleanup) : new GradleTool(folder(), cleanup);
@@ -148,7 +168,7 @@ public final class Build {
         }
         words.addAll(arguments);
         ExternalTool.Result output;
-        try (BuildWatcher watcher = new BuildWatcher(exchange, testsDone)) {
+        try (BuildWatcher watcher = new BuildWatcher(exchange, steps, step)) {
             watcher.start();
             output = tool.run(words, exchange);
         }
@@ -161,7 +181,7 @@ public final class Build {
                             + " folder inside the project, for example with a property or profile after '--'");
         }
         jdks.learn(facts);
-        return new BuildReader(tool, checkout, folder(), facts, output, secrets).read();
+        return new BuildReader(tool, checkout, folder(), facts, output, secrets).read(sources.changed());
     }
 
     private void request(TestSelection tests) throws IOException {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * <p>Each setting is a file in {@code request}, with one value per line. Besides those of {@link SuiteAgent}, they are:
  *
  * <ul>
- *   <li>{@code tests}, {@code modules}, {@code classes}: the {@link TestSelection}
+ *   <li>{@code tests}, {@code modules}, {@code classes}, {@code excluded}: the {@link TestSelection}
  *   <li>{@code changed}: the folders of the modules that have changed; empty if any may be affected
  *   <li>{@code folder}: only the modules in this folder are selected
  *   <li>{@code scenarios}: set if scenarios and cost tests are wanted
@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  *   <li>{@code reports}, a folder of Surefire's reports, or {@code outcome}, with a test's class, name, status and message
  *   <li>{@code outside}: an output folder that is not in the checkout, for which the build has stopped
  *   <li>{@code testing}: a test task of Gradle has begun
+ *   <li>{@code running}: the plugin, task or test class that has just begun
+ *   <li>{@code reactor}: Maven has read all POMs
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
  *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}
  * </ul>

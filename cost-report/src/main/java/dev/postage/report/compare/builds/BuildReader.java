@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +45,10 @@ record BuildReader(
             "^Failed to execute goal (\\S+?:)?|\\[ERROR] |file://|There are test failures\\.|(Please refer to|See) \\S+ for the individual.*?\\[date]\\.dumpstream\\.|Command was .*");
     private static final int MAX_REASON = 300;
 
-    BuildResult read() throws IOException {
+    /** @param rewritten as in {@link Adjustments} */
+    BuildResult read(List<String> rewritten) throws IOException {
+        Map<String, Path> counts = takeCounts();
+        Map<String, Failure> failures = failures();
         Map<String, Jar> jars = facts.values("classpath").stream()
                 .collect(Collectors.toMap(file -> file, file -> Jar.of(Path.of(file))));
         return new BuildResult(
@@ -57,9 +61,11 @@ record BuildReader(
                         .map(fact -> name(fact.module()))
                         .sorted()
                         .toList(),
-                tool.outcomes(facts).stream().map(this::withoutSecrets).toList(),
-                takeCounts(),
-                failures(),
+                tool.outcomes(facts, module -> !failures.containsKey(name(module))).stream()
+                        .map(this::withoutSecrets)
+                        .toList(),
+                counts,
+                failures,
                 new Adjustments(
                         facts.has("counts"),
                         facts.has("jacoco"),
@@ -67,7 +73,8 @@ record BuildReader(
                         facts.values("newer-java"),
                         facts.has("forked"),
                         facts.values("other-jdk"),
-                        facts.values("other-tests")),
+                        facts.values("other-tests"),
+                        rewritten),
                 new BuildLog(output.text(), secrets));
     }
 

@@ -91,6 +91,16 @@ public record BuildResult(
         return classes;
     }
 
+    /** Whether a JVM has reserved a counts file, and never finished it. */
+    public boolean lostCounts() throws IOException {
+        for (Path folder : counts.values()) {
+            if (!FileTree.files(folder, "*.counts.owner").isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Those of the {@link #counts} folders into which a JVM has written its file. */
     public Map<String, Path> writtenCounts() throws IOException {
         Map<String, Path> written = new HashMap<>();

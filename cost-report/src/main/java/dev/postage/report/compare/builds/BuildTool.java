@@ -5,10 +5,12 @@ import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Maven or Gradle, in one folder of a checkout. */
 interface BuildTool {
@@ -38,8 +40,13 @@ interface BuildTool {
     ExternalTool.Result run(List<String> arguments, BuildExchange exchange)
             throws LaunchException, IOException, InterruptedException;
 
-    /** The results of the tests in the run that has just ended. */
-    List<Outcome> outcomes(Facts facts) throws IOException;
+    /**
+     * The results of the tests in the run that has just ended.
+     *
+     * @param finished whether the module in a folder was built and tested to the end
+     * @throws IOException if a result of such a module cannot be read
+     */
+    List<Outcome> outcomes(Facts facts, Predicate<Path> finished) throws IOException;
 
     /** What the output gives as the reason for a failure; empty if it has none in the tool's format. */
     String errors(String output);

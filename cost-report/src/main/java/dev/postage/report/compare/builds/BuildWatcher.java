@@ -2,6 +2,7 @@ package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.builds.BuildExchange.Fact;
 import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.document.text.PlainText;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -15,11 +16,10 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
 /**
- * Counts the finished tests of a running build. It reads the facts and Surefire's reports rather than the build's
+ * Reports what a running build is doing. It reads the facts and Surefire's reports rather than the build's
  * output, which the user's options can silence.
  */
 final class BuildWatcher implements AutoCloseable {
@@ -27,21 +27,24 @@ final class BuildWatcher implements AutoCloseable {
     private static final Pattern TEST_CASE = Pattern.compile("<testcase ");
 
     private final Path facts;
-    private final LongConsumer testsDone;
+    private final Steps steps;
+    private final String testingStep;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Set<Path> reportFolders = new HashSet<>();
     private final Map<Path, Report> reports = new HashMap<>();
     private long position;
     private long outcomes;
+    private String running = "";
     private boolean testing;
     private boolean closed;
 
     private record Report(long bytes, long tests) {}
 
-    /** @param testsDone gets the number of finished tests, from the moment that the first ones begin */
-    BuildWatcher(BuildExchange exchange, LongConsumer testsDone) {
+    /** @param testingStep the step that begins with the first tests */
+    BuildWatcher(BuildExchange exchange, Steps steps, String testingStep) {
         this.facts = exchange.factsFile();
-        this.testsDone = testsDone;
+        this.steps = steps;
+        this.testingStep = testingStep;
     }
 
     /** Watches on a thread of its own until it is closed. */
@@ -61,8 +64,12 @@ final class BuildWatcher implements AutoCloseable {
             return;
         }
         if (testing && !closed) {
-            testsDone.accept(outcomes
-                    + reports.values().stream().mapToLong(Report::tests).sum());
+            long done = outcomes
+                    + reports.values().stream().mapToLong(Report::tests).sum();
+            steps.step(testingStep);
+            steps.detail(PlainText.counted(done, "test") + " done" + (running.isEmpty() ? "" : ", " + running));
+        } else if (!closed) {
+            steps.detail(running);
         }
     }
 
@@ -87,6 +94,8 @@ final class BuildWatcher implements AutoCloseable {
             reportFolders.add(Path.of(fact.value()));
         } else if (fact.key().equals("outcome")) {
             outcomes++;
+        } else if (fact.key().equals("running")) {
+            running = "in " + fact.value();
         }
     }
 

@@ -4,7 +4,6 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
@@ -48,7 +47,8 @@ public final class Checkout {
                 repository.prefix(),
                 options.buildArguments(),
                 options.subject() != CommitOptions.Subject.TESTS,
-                cleanup);
+                cleanup,
+                steps);
         this.steps = steps;
     }
 
@@ -102,10 +102,9 @@ public final class Checkout {
         }
         String testing = step + " " + commit.name();
         steps.step(first ? "building " + commit.name() : testing);
-        BuildResult result = build.run(tests, first, done -> {
-            steps.step(testing);
-            steps.detail(PlainText.counted(done, "test") + " done");
-        });
+        BuildResult result = first
+                ? build.runFirst(tests, testing, () -> repository.checkOut(commit.hash(), root))
+                : build.runAgain(tests, testing);
         builds.putIfAbsent(commit, result);
         if (tests.agent().isPresent()) {
             steps.step("reading the counts of " + commit.name());

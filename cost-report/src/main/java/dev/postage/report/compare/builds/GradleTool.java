@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,7 +60,7 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
     }
 
     @Override
-    public List<Outcome> outcomes(Facts facts) {
+    public List<Outcome> outcomes(Facts facts, Predicate<Path> finished) {
         return facts.withKey("outcome")
                 .map(row -> new Outcome(
                         row.module(),

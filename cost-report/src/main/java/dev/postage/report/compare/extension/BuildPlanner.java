@@ -16,11 +16,13 @@ import org.apache.maven.project.MavenProject;
 
 /** Cuts a build down to the modules, phases and plugins that the tests need, and reports how each module ended. */
 public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
-    /** Plugins that check, format or sign, and make nothing that a test could use. */
+    /** Plugins that check, tidy or sign, and make nothing that a test could use. */
     private static final Pattern CHECKS =
             Pattern.compile("maven-(checkstyle|pmd|enforcer|gpg|invoker)-plugin|apache-rat-plugin|forbiddenapis"
                     + "|(spotless|spotbugs|findbugs|animal-sniffer|japicmp|revapi|modernizer|formatter|fmt|impsort|sortpom|spring-javaformat"
-                    + "|ktlint|detekt|qulice|duplicate-finder)-maven-plugin|(dependency-check|pitest)-maven");
+                    + "|ktlint|detekt|qulice|duplicate-finder|license|rewrite|prettier|tidy|xml-format|googleformatter"
+                    + "|git-code-format|editorconfig|cleanthat|(glassfish-)?copyright|whitespace|jalopy)-maven-plugin"
+                    + "|maven-(license|java-formatter|jalopy)-plugin|mvn-scalafmt.*|(dependency-check|pitest)-maven");
 
     /** These compiler plugins would compile everything once more when some modules are tested again. */
     private static final Pattern COMPILERS = Pattern.compile("(kotlin|scala)-maven-plugin");
@@ -34,6 +36,7 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     @Override
     public void afterProjectsRead(MavenSession session) throws MavenExecutionException {
         Reactor reactor = new Reactor(session);
+        Exchange.report(session.getProjects().get(0), "reactor", "");
         List<MavenProject> selected = reactor.matching(
                 module -> Exchange.setting("folder").stream().allMatch(Exchange.folderOf(module)::startsWith));
         boolean scenarios = Exchange.isSet("scenarios")

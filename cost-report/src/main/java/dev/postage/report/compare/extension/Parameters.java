@@ -4,8 +4,12 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The parameters of a mojo, after Maven has evaluated them. Unlike a property on the command line, a value that is set here also
@@ -34,8 +38,31 @@ final class Parameters {
 
     /** The result of a method without arguments. */
     Optional<Object> call(String name) throws ReflectiveOperationException {
-        Optional<Method> method = member(name, Class::getDeclaredMethods);
+        Optional<Method> method = member(
+                name,
+                type -> Stream.of(type.getDeclaredMethods())
+                        .filter(each -> each.getParameterCount() == 0)
+                        .toArray(Method[]::new));
         return method.isPresent() ? Optional.ofNullable(method.get().invoke(mojo)) : Optional.empty();
+    }
+
+    /** Passes the messages of the logger in a field to a listener too, even in a quiet build. */
+    void overhear(String name, Consumer<String> listener) throws ReflectiveOperationException {
+        Optional<Field> field = member(name, Class::getDeclaredFields);
+        if (field.isPresent()
+                && field.get().getType().isInterface()
+                && !Modifier.isStatic(field.get().getModifiers())) {
+            Class<?> type = field.get().getType();
+            Object logger = field.get().get(mojo);
+            set(
+                    name,
+                    Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                        if (method.getName().equals("info")) {
+                            listener.accept(String.valueOf(arguments[0]));
+                        }
+                        return method.invoke(logger, arguments);
+                    }));
+        }
     }
 
     private <M extends AccessibleObject & Member> Optional<M> member(String name, Function<Class<?>, M[]> declared) {

@@ -1,8 +1,7 @@
 package dev.postage.report.compare.extension;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MojoExecutionEvent;
 import org.apache.maven.execution.MojoExecutionListener;
@@ -20,6 +19,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         MojoExecution execution = event.getExecution();
         MavenProject module = event.getProject();
         Parameters parameters = new Parameters(event.getMojo());
+        Exchange.report(module, "running", execution.getArtifactId() + ":" + execution.getGoal());
         try {
             new ModuleReporter(module).reportExecution(execution, parameters);
             if (execution.getArtifactId().matches("maven-(surefire|failsafe)-plugin")) {
@@ -57,38 +57,45 @@ public final class TestConfigurer implements MojoExecutionListener {
     private static void configureTests(MavenProject module, MojoExecution execution, Parameters parameters)
             throws ReflectiveOperationException {
         Path reports = Exchange.scratch(module, execution.getArtifactId() + " " + execution.getExecutionId());
-        List<String> classes = classes(execution, reports);
+
         if (!Exchange.isSet("tests")
                 || module.getContextValue(BuildPlanner.TESTED) == null
-                || (Exchange.isSet("classes") && classes.isEmpty())) {
+                || (Exchange.setting("tests").contains("cost")
+                        && !execution.getGoal().equals("test"))) {
             parameters.set("skip", true);
             return;
         }
-        if (!classes.isEmpty()
-                && (parameters.get("test").isEmpty()
-                        || Exchange.setting("tests").contains("cost"))) {
-            parameters.set("test", String.join(",", classes));
-        }
-        // older versions of Surefire cannot exclude a method
-        if (Exchange.isSet("excluded") && execution.getVersion().matches("2\\.(19|2\\d).*|[3-9]\\..*")) {
-            parameters.set("test", parameters.get("test") + ",!" + String.join(",!", Exchange.setting("excluded")));
-        }
+        narrow(module, new TestNarrower(parameters));
         reportEveryTest(parameters, reports);
+        reportTestClasses(module, parameters);
         Exchange.report(module, "reports", reports);
         if (Exchange.isSet("agent") && !execution.getGoal().equals("verify")) {
             new CountedJvm(module, parameters).attachAgent();
         }
     }
 
-    /** A list of classes overrides the includes, so an execution only repeats those that it has run before. */
-    private static List<String> classes(MojoExecution execution, Path reports) {
-        List<String> classes = new ArrayList<>(Exchange.setting("classes"));
-        if (Exchange.setting("tests").contains("ordinary")) {
-            classes.retainAll(Exchange.lines(reports.resolve("classes")));
-        } else if (!execution.getGoal().equals("test")) {
-            classes.clear();
+    private static void narrow(MavenProject module, TestNarrower narrower) throws ReflectiveOperationException {
+        if (Exchange.isSet("classes")) {
+            narrower.keepClasses(Exchange.setting("classes"));
         }
-        return classes;
+        // with TestNG, a filter on methods overrides the project's suite files and groups
+        if (Exchange.isSet("excluded") && !module.getArtifactMap().containsKey("org.testng:testng")) {
+            narrower.skipMethods(Exchange.setting("excluded"));
+        }
+    }
+
+    /** Surefire logs each class as it starts. The field of its logger has had two names. */
+    private static void reportTestClasses(MavenProject module, Parameters parameters)
+            throws ReflectiveOperationException {
+        Parameters console = new Parameters(parameters.call("getConsoleLogger").orElseGet(Object::new));
+        for (String logger : Arrays.asList("logger", "plexusLogger")) {
+            console.overhear(logger, coloured -> {
+                String line = coloured.replaceAll("\\e\\[[\\d;]*m", "");
+                if (line.matches("Running [\\w.$]+")) {
+                    Exchange.report(module, "running", line.replaceFirst(".*[ .]", ""));
+                }
+            });
+        }
     }
 
     private static void reportEveryTest(Parameters parameters, Path reports) throws ReflectiveOperationException {

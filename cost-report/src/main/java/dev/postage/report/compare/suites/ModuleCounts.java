@@ -1,16 +1,20 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.measure.suite.BuildFolders;
 import dev.postage.report.measure.suite.NoTestsException;
 import dev.postage.report.measure.suite.SuiteReader;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,6 +58,28 @@ final class ModuleCounts {
         // a test that now finishes may load code that the first run never reached
         SuiteCost both = SuiteReader.read(folder, List.of(".", secondFolder.toString()), build);
         rows.keySet().removeAll(both.leftOut().keySet());
-        return Optional.of(both.withTests(List.copyOf(rows.values())));
+        List<TestCost> kept = List.copyOf(rows.values());
+        return Optional.of(both.with(
+                kept,
+                executed(both.code(), List.of(first.get(), second.get()), kept),
+                first.get().outside()));
+    }
+
+    /** The rows that ran twice must not look like work outside the tests, so this takes the most that either run did there. */
+    private static ProjectCode executed(ProjectCode code, List<SuiteCost> runs, List<TestCost> rows) {
+        Map<MethodKey, Long> executed = new HashMap<>();
+        for (SuiteCost run : runs) {
+            Map<MethodKey, Counts> inRows = run.methodCosts();
+            run.code()
+                    .executed()
+                    .forEach((method, all) -> executed.merge(
+                            method,
+                            all - inRows.getOrDefault(method, Counts.ZERO).instructions(),
+                            Math::max));
+        }
+        SuiteCost.methodCosts(rows)
+                .forEach((method, cost) ->
+                        executed.computeIfPresent(method, (key, outside) -> outside + cost.instructions()));
+        return new ProjectCode(code.methods(), executed, code.otherThreads(), code.files());
     }
 }

@@ -108,7 +108,7 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
         if (verdicts.isEmpty()) {
             return reruns;
         }
-        Set<String> classes = classes(scope, verdicts.values());
+        Set<String> classes = scope == Scope.CLASSES ? classesOf(verdicts.values()) : Set.of();
         List<String> excluded = scope == Scope.ALL_TESTS
                 ? List.of()
                 : verdicts.values().stream().flatMap(Recount::unshared).toList();
@@ -117,7 +117,9 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
         Map<String, SuiteCost> earlier =
                 base.recount(verdicts.keySet().stream().map(moved::origin).toList(), classes, excluded, slow);
         for (String module : verdicts.keySet()) {
-            if (later.containsKey(module) && earlier.containsKey(moved.origin(module))) {
+            if (later.containsKey(module)
+                    && earlier.containsKey(moved.origin(module))
+                    && isPartOfFirst(module, later.get(module))) {
                 reruns.put(
                         module,
                         rerun(verdicts.get(module), earlier.get(moved.origin(module)), later.get(module), scratch));
@@ -126,24 +128,33 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
         return reruns;
     }
 
-    /** Surefire can only leave out a test if it is given the classes. */
-    private Set<String> classes(Scope scope, Collection<JudgedSuite> verdicts) {
-        return switch (scope) {
-            case CLASSES -> classesOf(verdicts.stream().flatMap(verdict -> verdict.suspects().stream()), List.of());
-            case SHARED_TESTS ->
-                classesOf(
-                        verdicts.stream().flatMap(verdict -> verdict.tests().stream()),
-                        first.outcomes().passed());
-            case ALL_TESTS -> Set.of();
-        };
+    /** A run with other tests, or with other runs of them, says nothing about the first. */
+    private boolean isPartOfFirst(String module, SuiteCost again) {
+        SuiteCost suite = first.suites().get(module);
+        Map<String, Long> runs = runsOfTests(suite);
+        suite.leftOut().keySet().forEach(row -> runs.put(methodOf(row), Long.MAX_VALUE));
+        return runsOfTests(again).entrySet().stream()
+                .allMatch(test -> test.getValue() <= runs.getOrDefault(test.getKey(), 0L)
+                        || first.missing().stream().anyMatch(lost -> lost.includes(module, test.getKey())));
     }
 
-    /** The class of a row is not always the one that the build runs, as with a step of Cucumber. */
-    private static Set<String> classesOf(Stream<JudgedTest> rows, Collection<ReportedTest> reported) {
-        Stream<ReportedTest> counted = rows.map(JudgedTest::cost)
+    private static Map<String, Long> runsOfTests(SuiteCost suite) {
+        return suite.tests().stream()
                 .filter(row -> row.row().kind() == RowKind.TEST)
-                .map(row -> new ReportedTest("", row.method().className(), ""));
-        return ReportedTest.classesOf(Stream.concat(counted, reported.stream()).toList());
+                .collect(Collectors.toMap(
+                        row -> methodOf(row.method()), row -> row.allRuns().runs(), Long::sum, HashMap::new));
+    }
+
+    /** A dynamic test may have another name in each run, so its factory stands for it. */
+    private static String methodOf(MethodKey row) {
+        return TestCost.nameOf(row).replaceFirst("(?s) -- .*", "");
+    }
+
+    private static Set<String> classesOf(Collection<JudgedSuite> verdicts) {
+        return ReportedTest.classesOf(verdicts.stream()
+                .flatMap(verdict -> verdict.suspects().stream())
+                .map(row -> new ReportedTest("", row.cost().method().className(), ""))
+                .toList());
     }
 
     /** It has only the suspects, so that no other row's verdict depends on whether they ran again. */

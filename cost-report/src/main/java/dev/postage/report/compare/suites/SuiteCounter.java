@@ -204,6 +204,10 @@ public record SuiteCounter(Checkout checkout, Commit commit, Path classCache, Pa
                 first.folders(tests.stream().map(ReportedTest::module).toList());
         BuildResult result =
                 checkout.run(step, commit, TestSelection.ordinary(modules, ReportedTest.classesOf(tests), agent));
+        if (result.breakdown().isEmpty() && !tests.stream().allMatch(TestOutcomes.of(result)::hasClassOf)) {
+            // the build reaches a test only through another class, such as a suite
+            result = checkout.run(step, commit, TestSelection.ordinary(modules, Set.of(), agent));
+        }
         return new Run(TestOutcomes.of(result), result.writtenCounts());
     }
 

@@ -71,6 +71,13 @@ public record TestOutcomes(
                         && failures.keySet().stream().noneMatch(test::isInClassOf));
     }
 
+    /** Whether the class of a test of another run took part in this one. */
+    boolean hasClassOf(ReportedTest test) {
+        return Stream.of(passed, skipped, failures.keySet())
+                .flatMap(Set::stream)
+                .anyMatch(test::isInClassOf);
+    }
+
     /** The failed tests whose message speaks of a timeout. */
     List<ReportedTest> timedOut() {
         return failures.keySet().stream()

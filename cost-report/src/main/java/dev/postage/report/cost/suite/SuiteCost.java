@@ -101,6 +101,11 @@ public record SuiteCost(
 
     /** The same suite with other rows. */
     public SuiteCost withTests(List<TestCost> rows) {
+        return with(rows, code, outside);
+    }
+
+    /** The same suite with other rows, code and work outside the rows. */
+    public SuiteCost with(List<TestCost> rows, ProjectCode otherCode, Optional<OutsideWork> otherWork) {
         return new SuiteCost(
                 jvms,
                 fingerprint,
@@ -113,11 +118,11 @@ public record SuiteCost(
                 metricProblems,
                 uncountedMetrics,
                 leftOut,
-                code,
+                otherCode,
                 process,
                 snapshots,
                 libraryWarnings,
-                outside,
+                otherWork,
                 whyIncomplete);
     }
 }

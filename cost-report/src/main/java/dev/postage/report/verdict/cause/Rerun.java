@@ -68,6 +68,8 @@ public final class Rerun {
                 .filter(row -> row.thrown() <= test.cost().thrown());
         if (base.isPresent()) {
             return again.filter(row -> !base.get().isRepaired(row))
+                    .filter(row -> row.row().isRequest()
+                            || row.allRuns().runs() == test.cost().allRuns().runs())
                     .map(row -> JudgedTest.unchecked(row, base))
                     .filter(row -> row.runsBefore() == row.cost().allRuns().runs());
         }

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BuildWatcherTest {
-    private final List<Long> counts = new ArrayList<>();
+    private final List<String> details = new ArrayList<>();
+
+    private final List<String> steps = new ArrayList<>();
 
     @TempDir
     private Path folder;
@@ -25,7 +27,7 @@ class BuildWatcherTest {
             append("facts", "llTest\tcloses\tPASSED\t\n", watcher);
         }
 
-        assertThat(counts).containsExactly(1L, 2L);
+        assertThat(details).containsExactly("", "1 test done", "2 tests done");
     }
 
     @Test
@@ -39,11 +41,36 @@ class BuildWatcherTest {
             append("web/TEST-Page.xml", "<testcase name='c'/>", watcher);
         }
 
-        assertThat(counts).containsExactly(0L, 1L, 2L, 2L, 2L, 3L);
+        assertThat(details).map(text -> text.charAt(0)).containsExactly('0', '1', '2', '2', '2', '3');
+    }
+
+    @Test
+    void namesThePluginAndThenTheTestClass() throws IOException {
+        try (BuildWatcher watcher = watcher()) {
+            append("facts", "shop\trunning\tmaven-compiler-plugin:compile\n", watcher);
+            assertThat(steps).isEmpty();
+            append("facts", "shop\ttesting\t\nshop\trunning\tTillTest\n", watcher);
+        }
+
+        assertThat(steps).containsExactly("testing main");
+        assertThat(details).containsExactly("in maven-compiler-plugin:compile", "0 tests done, in TillTest");
     }
 
     private BuildWatcher watcher() {
-        return new BuildWatcher(new BuildExchange(folder), counts::add);
+        return new BuildWatcher(
+                new BuildExchange(folder),
+                new Steps() {
+                    @Override
+                    public void step(String description) {
+                        steps.add(description);
+                    }
+
+                    @Override
+                    public void detail(String text) {
+                        details.add(text);
+                    }
+                },
+                "testing main");
     }
 
     private void append(String name, String text, BuildWatcher watcher) throws IOException {

@@ -2,12 +2,10 @@ package dev.postage.report.compare.builds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.compare.builds.BuildExchange.Fact;
-import dev.postage.report.compare.builds.BuildExchange.Facts;
+import dev.postage.report.compare.libraries.Maven;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,19 +32,20 @@ final class MavenToolTest {
     }
 
     @Test
-    void readsRetriesAndSelectsAClassAgainThatIsReportedUnderADisplayName(@TempDir Path reports) throws Exception {
-        Files.writeString(reports.resolve("TEST-shop.TillTest.xml"), """
-                <testsuite>
-                  <testcase classname="The till" name="adds()[1]"/>
-                  <testcase classname="The till" name="adds()[2]"><flakyError/></testcase>
-                </testsuite>""");
-        Facts facts = new Facts(List.of(new Fact(reports, "reports", List.of(reports.toString()))));
-
+    void startsAModulesWrapperInItsOwnFolderUnlessTheRootHasOne(@TempDir Path root) throws Exception {
+        Path module = Files.createDirectory(root.resolve("app"));
+        Path own = Files.createFile(module.resolve(Maven.WRAPPER));
         try (Cleanup cleanup = new Cleanup()) {
-            assertThat(MavenTool.in(reports, reports, cleanup).outcomes(facts))
-                    .extracting(BuildResult.Outcome::status)
-                    .containsExactly(BuildResult.Status.PASSED, BuildResult.Status.RETRIED);
+            MavenTool tool = new MavenTool(module, root, cleanup);
+
+            assertThat(tool.mavenFor(root).directory()).isEqualTo(module);
+            assertThat(tool.mavenFor(root).command())
+                    .endsWith(own.toString(), "-f", root.resolve("pom.xml").toString());
+            assertThat(tool.mavenFor(module).command()).endsWith(own.toString());
+
+            Path shared = Files.createFile(root.resolve(Maven.WRAPPER));
+            assertThat(tool.mavenFor(root).directory()).isEqualTo(root);
+            assertThat(tool.mavenFor(root).command()).endsWith(shared.toString());
         }
-        assertThat(Files.readAllLines(reports.resolve("classes"))).contains("shop.TillTest");
     }
 }

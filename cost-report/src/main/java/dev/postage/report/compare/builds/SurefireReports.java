@@ -1,0 +1,67 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.builds.BuildResult.Outcome;
+import dev.postage.report.compare.builds.BuildResult.Status;
+import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.compare.tools.XmlFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.w3c.dom.Element;
+
+/** Reads the XML reports of Surefire and Failsafe. */
+final class SurefireReports {
+    private SurefireReports() {}
+
+    /**
+     * Reads the reports in a folder, and deletes them to make way for the next run.
+     *
+     * @param finished false if the module has broken down, which may leave a report half written
+     * @throws IOException if a report of a finished module cannot be read, since it may hide a failed test
+     */
+    static List<Outcome> take(Path module, Path folder, boolean finished) throws IOException {
+        List<Outcome> outcomes = new ArrayList<>();
+        try {
+            for (Path report : FileTree.files(folder, "TEST-*.xml")) {
+                // TestNG writes reports of its own to a folder below
+                if (report.getParent().equals(folder)
+                        && (finished || XmlFile.root(report).isPresent())) {
+                    XmlFile.children(read(report), "testcase").forEach(test -> outcomes.add(outcome(module, test)));
+                }
+            }
+        } finally {
+            FileTree.delete(folder);
+        }
+        return outcomes;
+    }
+
+    private static Element read(Path report) throws IOException {
+        try {
+            return XmlFile.read(report);
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + ". Postage cannot tell whether its tests passed."
+                            + " Try a newer Surefire, or exclude that class",
+                    e);
+        }
+    }
+
+    private static Outcome outcome(Path module, Element test) {
+        Optional<Element> failure = XmlFile.child(test, "failure").or(() -> XmlFile.child(test, "error"));
+        Optional<Element> skipped = XmlFile.child(test, "skipped");
+        boolean flaky = XmlFile.child(test, "flakyFailure")
+                .or(() -> XmlFile.child(test, "flakyError"))
+                .isPresent();
+        Status passed = flaky ? Status.RETRIED : Status.PASSED;
+        Status status = failure.isPresent() ? Status.FAILED : skipped.isPresent() ? Status.SKIPPED : passed;
+        String message = failure.or(() -> skipped).stream()
+                .flatMap(cause -> Stream.of(cause.getAttribute("type"), cause.getAttribute("message")))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(": "));
+        return new Outcome(module, test.getAttribute("classname"), test.getAttribute("name"), status, message);
+    }
+}
