@@ -67,9 +67,16 @@ final class BaselineReader {
 
     /** Like {@link #read(Path)}, for the file of a {@link SuiteBaseline}. */
     static SavedSuite readSuite(String name, Path file) throws IOException {
+        return TextFile.parse(file, text -> readSuite(name, file.toString(), text));
+    }
+
+    static SavedSuite readSuite(String name, String file, String text) throws BaselineFormatException {
         SuiteFileReader more = new SuiteFileReader();
         return parse(
-                file, more, reader -> more.suite(new BaselineFile(name, true, reader.entries(conditions -> true))));
+                file,
+                text,
+                opener(more),
+                reader -> more.suite(new BaselineFile(name, true, reader.entries(conditions -> true))));
     }
 
     /** Whether the conditions were recorded by a release that writes the current version, judging by a scenario's own. */
@@ -83,14 +90,17 @@ final class BaselineReader {
      * @throws IOException if the file is damaged or cannot be read
      */
     static Fingerprint sharedConditions(Path file) throws IOException {
-        return parse(file, new SuiteFileReader(), reader -> Settings.fingerprint(reader.shared));
-    }
-
-    private static <T> T parse(Path file, SuiteFileReader suite, Function<BaselineReader, T> part) throws IOException {
         return TextFile.parse(
                 file,
                 text -> parse(
-                        file.toString(), text, lines -> new BaselineReader(suite.unfold(lines), suite::read), part));
+                        file.toString(),
+                        text,
+                        opener(new SuiteFileReader()),
+                        reader -> Settings.fingerprint(reader.shared)));
+    }
+
+    private static Function<List<Line>, BaselineReader> opener(SuiteFileReader suite) {
+        return lines -> new BaselineReader(suite.unfold(lines), suite::read);
     }
 
     private static <T> T parse(

@@ -150,6 +150,19 @@ public record SavedSuite(
         }
     }
 
+    /** The same content under another name. */
+    public SavedSuite named(String name) {
+        return new SavedSuite(
+                new BaselineFile(name, true, file.scenarios()),
+                details,
+                code,
+                drift,
+                strict,
+                format,
+                duplicates,
+                outside);
+    }
+
     /** This baseline with the names that its classes, methods and tests have in a suite. */
     public SavedSuite renamedFor(SuiteCost suite) {
         return format.followsTests() ? SuiteRenamer.rename(this, suite) : this;

@@ -23,6 +23,8 @@ public final class SuiteBaseline {
     /** Where two branches add lines at the same place, Git is to keep both. */
     private static final String GIT_ATTRIBUTES = LeadingComments.GENERATED_FILE + "\n*.tests merge=union\n";
 
+    private static final String UNNAMED = "base";
+
     private final String name;
     private final Path file;
 
@@ -30,6 +32,37 @@ public final class SuiteBaseline {
     public SuiteBaseline(Baselines folder, String name) {
         this.name = name;
         this.file = folder.file(name).resolveSibling(name + ".tests");
+    }
+
+    /** What a first {@link #save} of these complete counts would record, without any file. */
+    public static SavedSuite of(SuiteCost suite) {
+        return new SuiteUpdate(empty(UNNAMED), suite, Renewal.complete(false).with(suite.outside())).result();
+    }
+
+    private static SavedSuite empty(String name) {
+        return new SavedSuite(
+                BaselineFile.missing(name),
+                Map.of(),
+                SavedCode.NONE,
+                Drift.NONE,
+                false,
+                SuiteFormat.CURRENT,
+                Set.of(),
+                Optional.empty());
+    }
+
+    /** The text of a file with this content. */
+    public static String format(SavedSuite content) {
+        return SuiteFileWriter.text(content);
+    }
+
+    /**
+     * The reverse of {@link #format}.
+     *
+     * @throws IOException if the text is damaged
+     */
+    public static SavedSuite parse(String text) throws IOException {
+        return BaselineReader.readSuite(UNNAMED, UNNAMED, text);
     }
 
     /** Where it is stored. */
@@ -73,17 +106,10 @@ public final class SuiteBaseline {
      */
     public void save(SuiteCost suite, Renewal renewal) throws IOException {
         Optional<SavedSuite> earlier = read();
-        SavedSuite empty = new SavedSuite(
-                BaselineFile.missing(name),
-                Map.of(),
-                SavedCode.NONE,
-                Drift.NONE,
-                false,
-                SuiteFormat.CURRENT,
-                Set.of(),
-                Optional.empty());
-        SavedSuite renewed =
-                new SuiteUpdate(earlier.map(saved -> saved.renamedFor(suite)).orElse(empty), suite, renewal).result();
+
+        SavedSuite renewed = new SuiteUpdate(
+                        earlier.map(saved -> saved.renamedFor(suite)).orElse(empty(name)), suite, renewal)
+                .result();
         String text = SuiteFileWriter.text(renewed);
         if (earlier.filter(saved ->
                         saved.format().mergeable() && saved.duplicates().isEmpty())

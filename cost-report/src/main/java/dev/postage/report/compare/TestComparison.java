@@ -3,6 +3,7 @@ package dev.postage.report.compare;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.builds.CommitOptions.Subject;
+import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
@@ -16,6 +17,7 @@ import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.compare.suites.SuiteCounter;
 import dev.postage.report.document.Account;
+import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
@@ -73,12 +75,12 @@ record TestComparison(
     /** @param counted the base's run; empty if its counts came from the cache */
     private MethodComparison judge(
             MovedTests moved, Optional<CountedSuites> counted, CountedSuites suites, Findings findings)
-            throws LimitException, IOException, InterruptedException {
+            throws LaunchException, LimitException, IOException, InterruptedException {
         checkout.steps().step("comparing the tests");
         SavedSuites before = moved.followed();
         MethodComparison methods = new MethodComparison(before.code().editsIn(suites.classes()));
         new SuiteComparison(base.name(), before, suites, moved, options.limits(), options.strict())
-                .reports(new Recount(counter(base), counter(now), suites, moved, findings.notes()), methods, folder)
+                .reports(new Recount(counter(base), counter(now), suites, moved, findings.notes()), methods)
                 .forEach(findings::put);
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)
@@ -110,13 +112,16 @@ record TestComparison(
 
     private SavedSuites save(Commit commit, CountedSuites counted)
             throws LaunchException, IOException, InterruptedException {
-        SavedSuites saved = SavedSuites.of(counted, folder);
+        SavedSuites saved = SavedSuites.of(counted);
         cache.add(commit, checkout.description(), libraries(commit), counted, saved);
         return saved;
     }
 
-    private SuiteCounter counter(Commit commit) {
-        return new SuiteCounter(checkout, commit, cache.classFolder(folder), changedFiles());
+    private SuiteCounter counter(Commit commit) throws LaunchException {
+        return new SuiteCounter(
+                checkout,
+                commit,
+                new SuiteAgent(AgentJar.loadable(), cache.classFolder(folder), List.of("methods=" + changedFiles())));
     }
 
     private Path changedFiles() {

@@ -2,6 +2,7 @@ package dev.postage.report.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cli.MeteredSuite.Edit;
 import dev.postage.report.cli.MeteredSuite.Row;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -16,7 +17,6 @@ import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.Rerun;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -166,7 +166,7 @@ final class CommitVerdictTest {
         MeteredSuite lucky = new MeteredSuite().test(SUBJECT, new Row(17_000).runs(0, 1, 50));
         MeteredSuite unlucky = new MeteredSuite().test(SUBJECT, new Row(40_000).runs(0, 1, 50));
         MeteredSuite now = edited(Edit.NEW_CALL, Edit.NONE, new Row(40_000).runs(0, 1, 50));
-        Rerun failed = Rerun.ofBoth(Optional.empty(), Optional.empty());
+        Rerun failed = new Rerun.OfBothCommits(Map.of());
 
         assertThat(judge(lucky, now, rerun(lucky, now), false).exitCode(false)).isEqualTo(ExitCode.LIMIT_BREACHED);
         assertThat(judge(lucky, now, rerun(unlucky, now), false).exitCode(false))
@@ -181,8 +181,7 @@ final class CommitVerdictTest {
         MeteredSuite base = new MeteredSuite().test(SUBJECT, new Row(17_000).runs(0, 1, 50));
         MeteredSuite now = edited(Edit.NEW_CALL, Edit.NONE, new Row(40_000).runs(0, 1, 23_050));
 
-        assertThat(judge(base, now, Rerun.ofBoth(Optional.empty(), Optional.empty()), false)
-                        .exitCode(false))
+        assertThat(judge(base, now, new Rerun.OfBothCommits(Map.of()), false).exitCode(false))
                 .isEqualTo(ExitCode.LIMIT_BREACHED);
     }
 
@@ -192,23 +191,22 @@ final class CommitVerdictTest {
 
     private Rerun rerun(MeteredSuite base, MeteredSuite now) throws IOException {
         SuiteCost later = now.read(folder);
-        return Rerun.ofBoth(
-                Optional.of(later), gateFor(base.read(folder), false).baselineFor(later));
+        return Rerun.OfBothCommits.of(
+                List.of(JudgedTest.unchecked(later.tests().get(0), Optional.empty())),
+                later,
+                SuiteBaseline.of(base.read(folder)));
     }
 
     private JudgedSuite judge(MeteredSuite base, MeteredSuite now, Rerun rerun, boolean strict) throws Exception {
         SuiteCost before = base.read(folder);
         Map<String, LongFunction<Map<MethodKey, Counts>>> rows = new HashMap<>();
         before.tests().forEach(row -> rows.put(BaseCommit.nameOf(row), runs -> SuiteCost.methodTotals(List.of(row))));
-        return gateFor(before, strict)
-                .judge(now.read(folder), new BaseCommit("main", rows, row -> false, row -> false), rerun);
-    }
-
-    private SuiteGate gateFor(SuiteCost base, boolean strict) throws IOException {
-        Optional<String> name = Optional.of("main");
-        SuiteGate gate =
-                new SuiteGate(Files.createTempDirectory(folder, "gate"), List.of(), name, name, Optional.of(strict));
-        gate.save(base);
-        return gate;
+        return SuiteGate.judge(
+                now.read(folder),
+                Optional.of(SuiteBaseline.of(before)),
+                new BaseCommit("main", rows, row -> false, row -> false),
+                rerun,
+                List.of(),
+                strict);
     }
 }

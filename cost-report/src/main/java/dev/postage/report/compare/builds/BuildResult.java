@@ -2,7 +2,6 @@ package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.measure.suite.BuildFolders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -85,8 +84,7 @@ public record BuildResult(
     public Map<String, List<CompiledClass>> mainCode() throws IOException {
         Map<String, List<CompiledClass>> classes = new TreeMap<>();
         for (BuiltModule module : modules()) {
-            classes.put(
-                    module.name(), new BuildFolders(module.folder(), module.output(), module.layout()).classes(false));
+            classes.put(module.name(), module.folders().classes(false));
         }
         return classes;
     }

@@ -2,6 +2,7 @@ package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.launch.JavaHome;
+import dev.postage.report.measure.suite.BuildFolders;
 import dev.postage.report.measure.suite.BuildLayout;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,11 @@ public record BuiltModule(
         classPath = List.copyOf(classPath);
         benchmarkClassPath = List.copyOf(benchmarkClassPath);
         declared = Set.copyOf(declared);
+    }
+
+    /** Reads its classes and test data, while its commit is checked out. */
+    public BuildFolders folders() {
+        return new BuildFolders(folder, output, layout);
     }
 
     /** Qualifies a name, so that it is unique in the project. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * A temporary checkout that holds one commit at a time. All commits get the same folder, so that not even its name differs. The
  * others wait beside it, so that none is built twice. The user's own files are left alone. Not thread-safe.
  */
-public final class Checkout {
+public final class Checkout implements Builds {
     private final WorkingCopy repository;
     private final Path root;
     private final Build build;
@@ -87,12 +87,7 @@ public final class Checkout {
         builds.clear();
     }
 
-    /**
-     * Builds a commit as far as necessary, and runs tests.
-     *
-     * @param step what the user is told while tests run, up to the name of the commit
-     * @throws LaunchException if it cannot be checked out, or its build cannot be started
-     */
+    @Override
     public BuildResult run(String step, Commit commit, TestSelection tests)
             throws LaunchException, IOException, InterruptedException {
         switchTo(commit);
@@ -112,12 +107,7 @@ public final class Checkout {
         return result;
     }
 
-    /**
-     * Makes a commit the current one, and compiles it unless its tests have run. Their caller reports the modules that failed then.
-     *
-     * @return the modules in the user's folder that were built
-     * @throws LaunchException if it has to be compiled, and does not build
-     */
+    @Override
     public List<BuiltModule> build(Commit commit) throws LaunchException, IOException, InterruptedException {
         switchTo(commit);
         if (!builds.containsKey(commit)) {
@@ -242,7 +232,7 @@ public final class Checkout {
         return build.description();
     }
 
-    /** An error that goes on to say what the checkout lacked, what else differed from the user's build, and where the log is. */
+    @Override
     public LaunchException failure(String reason, BuildResult result) {
         return new LaunchException(reason + ".\n"
                 + notes().stream().map(note -> note + "\n").collect(Collectors.joining()) + result.troubleshooting());

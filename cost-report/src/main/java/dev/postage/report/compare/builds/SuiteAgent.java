@@ -49,6 +49,14 @@ public record SuiteAgent(Path jar, Path classCache, List<String> options) {
     /** These versions of JaCoCo open {@code java.lang} to all tests, and many a project depends on that without knowing. */
     private static final String OLD_JACOCO = "0\\.8\\.[3-8]";
 
+    /** The same agent with further options. */
+    public SuiteAgent with(String... more) {
+        return new SuiteAgent(
+                jar,
+                classCache,
+                Stream.concat(options.stream(), Stream.of(more)).toList());
+    }
+
     /** Adds its settings. The build puts the default options before its own, and replaces {@code {counts}} with a folder. */
     void writeTo(BuildExchange exchange) throws IOException {
         String all = Stream.concat(Stream.of("out={counts}/{pid}.counts", "woven=" + classCache), options.stream())

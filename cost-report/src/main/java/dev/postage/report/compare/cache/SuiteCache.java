@@ -1,7 +1,16 @@
 package dev.postage.report.compare.cache;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
@@ -34,7 +43,21 @@ import java.util.zip.CheckedInputStream;
  * build arguments, test JVMs and {@link BuildEnvironment}. Not thread-safe.
  */
 public final class SuiteCache {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .registerModule(new SimpleModule()
+                    .addSerializer(SavedSuite.class, new JsonSerializer<>() {
+                        @Override
+                        public void serialize(SavedSuite suite, JsonGenerator out, SerializerProvider unused)
+                                throws IOException {
+                            out.writeString(SuiteBaseline.format(suite));
+                        }
+                    })
+                    .addDeserializer(SavedSuite.class, new JsonDeserializer<>() {
+                        @Override
+                        public SavedSuite deserialize(JsonParser in, DeserializationContext unused) throws IOException {
+                            return SuiteBaseline.parse(in.getText());
+                        }
+                    }));
 
     private final WorkingCopy repository;
     private final ResultCache results;

@@ -16,9 +16,7 @@ import java.util.stream.Stream;
  *
  * @param suites by the name of the module; without the modules in which no test ran
  * @param outcomes how the tests ended in the first run with the agent
- * @param excused the tests that failed in that run, but passed without the agent
- * @param recounted the tests that were counted again, and passed then; their costs are from that run
- * @param missing the tests that passed, but have no counts
+ * @param statuses of the tests that did not simply pass with their counts
  * @param flaky whether another run could well have other results, apart from timeouts
  * @param classes the main code of each module, including those without tests
  * @param troubles the modules whose tests could not be counted
@@ -27,9 +25,7 @@ import java.util.stream.Stream;
 public record CountedSuites(
         Map<String, SuiteCost> suites,
         TestOutcomes outcomes,
-        List<ReportedTest> excused,
-        List<ReportedTest> recounted,
-        List<ReportedTest> missing,
+        Map<ReportedTest, TestStatus> statuses,
         boolean flaky,
         Map<String, List<CompiledClass>> classes,
         Map<String, Trouble> troubles,
@@ -37,17 +33,25 @@ public record CountedSuites(
 
     /** The tests that fail without the agent too. */
     List<ReportedTest> failing() {
-        return failedExcept(excused);
+        return with(TestStatus.FAILING);
     }
 
     /** The tests that were counted only up to a failure. */
     List<ReportedTest> unfinished() {
-        return failedExcept(recounted);
+        return with(TestStatus.FAILING, TestStatus.CUT_SHORT);
     }
 
-    private List<ReportedTest> failedExcept(List<ReportedTest> others) {
-        return outcomes.failures().keySet().stream()
-                .filter(test -> !others.contains(test))
+    List<ReportedTest> recounted() {
+        return with(TestStatus.RECOUNTED);
+    }
+
+    List<ReportedTest> missing() {
+        return with(TestStatus.MISSING);
+    }
+
+    private List<ReportedTest> with(TestStatus... wanted) {
+        return statuses.keySet().stream()
+                .filter(test -> List.of(wanted).contains(statuses.get(test)))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.suite.SuiteCost;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class MovedTests {
 
     /** The base, as if it had had the new modules. */
     public SavedSuites followed() {
-        Map<String, String> baselines = new TreeMap<>(before.baselines());
+        Map<String, SavedSuite> baselines = new TreeMap<>(before.baselines());
         origins.forEach(
                 (module, origin) -> baselines.put(module, before.baselines().get(origin)));
         baselines.keySet().removeIf(this::isReplaced);
@@ -74,8 +75,8 @@ public final class MovedTests {
                 .flatMap(MovedTests::classes)
                 .toList();
         return classes(suite)
-                .filter(name ->
-                        !kept.contains(name) && before.baselines().get(module).contains(" " + name))
+                .filter(name -> !kept.contains(name)
+                        && before.baselines().get(module).code().knows(name))
                 .count();
     }
 

@@ -81,6 +81,13 @@ final class Reconciliation {
         return missing.isEmpty() ? missing : withoutArchUnit(missing);
     }
 
+    /** The missing tests whose JVM may have left no counts, so that another run can help. */
+    List<ReportedTest> lost() {
+        return missing().stream()
+                .filter(test -> test.isWholeClass() || !suite.unfinishedFiles().isEmpty())
+                .toList();
+    }
+
     private Predicate<Key> lacksRow() {
         Set<Key> leftOut = suite.leftOut().keySet().stream().map(Key::of).collect(Collectors.toSet());
         Set<String> classes = rows.keySet().stream().map(Key::className).collect(Collectors.toSet());

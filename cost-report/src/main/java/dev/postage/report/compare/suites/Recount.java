@@ -1,24 +1,21 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.cause.Rerun;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,19 +47,19 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
     }
 
     /** The second run of each module that has suspects. */
-    Map<String, Rerun> suspectsOf(Map<String, JudgedSuite> verdicts, Path scratch) throws InterruptedException {
+    Map<String, Rerun> suspectsOf(Map<String, JudgedSuite> verdicts) throws InterruptedException {
         Map<String, JudgedSuite> open = new LinkedHashMap<>(verdicts);
         open.values().removeIf(verdict -> verdict.suspects().isEmpty());
         Map<String, Rerun> reruns = new HashMap<>();
-        open.keySet().forEach(module -> reruns.put(module, Rerun.ofBoth(Optional.empty(), Optional.empty())));
+        open.keySet().forEach(module -> reruns.put(module, new Rerun.OfBothCommits(Map.of())));
         String reason = "";
         for (Scope scope : Scope.values()) {
             Map<String, JudgedSuite> due = new LinkedHashMap<>(open);
             due.values().removeIf(verdict -> !suits(scope, verdict));
             try {
-                count(scope, due, scratch).forEach((module, rerun) -> {
+                count(scope, due).forEach((module, rerun) -> {
                     List<JudgedTest> suspects = due.get(module).suspects();
-                    if (scope != Scope.CLASSES || rerun.confirms(suspects)) {
+                    if (scope != Scope.CLASSES || suspects.stream().allMatch(rerun::confirms)) {
                         reruns.put(module, rerun);
                         if (suspects.stream().allMatch(rerun::covers)) {
                             open.remove(module);
@@ -102,7 +99,7 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
                 .map(name -> name.group(1) + "#" + name.group(2));
     }
 
-    private Map<String, Rerun> count(Scope scope, Map<String, JudgedSuite> verdicts, Path scratch)
+    private Map<String, Rerun> count(Scope scope, Map<String, JudgedSuite> verdicts)
             throws LaunchException, IOException, InterruptedException {
         Map<String, Rerun> reruns = new HashMap<>();
         if (verdicts.isEmpty()) {
@@ -120,9 +117,7 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
             if (later.containsKey(module)
                     && earlier.containsKey(moved.origin(module))
                     && isPartOfFirst(module, later.get(module))) {
-                reruns.put(
-                        module,
-                        rerun(verdicts.get(module), earlier.get(moved.origin(module)), later.get(module), scratch));
+                reruns.put(module, rerun(verdicts.get(module), earlier.get(moved.origin(module)), later.get(module)));
             }
         }
         return reruns;
@@ -158,19 +153,13 @@ public record Recount(SuiteCounter base, SuiteCounter now, CountedSuites first, 
     }
 
     /** It has only the suspects, so that no other row's verdict depends on whether they ran again. */
-    private static Rerun rerun(JudgedSuite verdict, SuiteCost earlier, SuiteCost later, Path scratch)
-            throws IOException {
-        Optional<String> name = Optional.of("base");
-        SuiteGate gate =
-                new SuiteGate(Files.createTempDirectory(scratch, "suite"), List.of(), name, name, Optional.empty());
-        gate.save(earlier);
-        Set<MethodKey> suspects =
-                verdict.suspects().stream().map(row -> row.cost().method()).collect(Collectors.toSet());
-        return Rerun.ofBoth(
-                Optional.of(later.withTests(later.tests().stream()
-                        .filter(row -> suspects.contains(row.method()))
-                        .toList())),
-                gate.baselineFor(verdict.cost()));
+    private static Rerun rerun(JudgedSuite verdict, SuiteCost earlier, SuiteCost later) {
+        boolean usable = earlier.isComplete()
+                && later.metrics().containsAll(verdict.cost().metrics());
+        return Rerun.OfBothCommits.of(
+                usable ? verdict.suspects() : List.of(),
+                later,
+                SuiteBaseline.of(earlier).renamedFor(verdict.cost()));
     }
 
     private void addNote(Map<String, JudgedSuite> open, Map<String, Rerun> reruns, String reason) {

@@ -1,9 +1,11 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.Renames;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
@@ -19,8 +21,6 @@ import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.Rerun;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,20 +46,18 @@ public record SuiteComparison(
      *
      * @param recount counts the tests that are about to fail again
      * @param methods receives what the changed methods cost
-     * @param scratch a folder for the baselines
-     * @throws LimitException if a limit cannot apply to tests
+     *  @throws LimitException if a limit cannot apply to tests
      */
-    public Map<String, ReportDocument> reports(Recount recount, MethodComparison methods, Path scratch)
+    public Map<String, ReportDocument> reports(Recount recount, MethodComparison methods)
             throws IOException, LimitException, InterruptedException {
         Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
         for (String module : now.suites().keySet()) {
-            verdicts.put(module, judge(module, Rerun.NONE, methods.edits(), scratch));
+            verdicts.put(module, judge(module, Rerun.NONE, methods.edits()));
         }
-        for (Map.Entry<String, Rerun> rerun :
-                recount.suspectsOf(verdicts, scratch).entrySet()) {
+        for (Map.Entry<String, Rerun> rerun : recount.suspectsOf(verdicts).entrySet()) {
             JudgedSuite first = verdicts.get(rerun.getKey());
-            if (!rerun.getValue().confirms(first.suspects())) {
-                verdicts.put(rerun.getKey(), judge(rerun.getKey(), rerun.getValue(), methods.edits(), scratch));
+            if (!first.suspects().stream().allMatch(rerun.getValue()::confirms)) {
+                verdicts.put(rerun.getKey(), judge(rerun.getKey(), rerun.getValue(), methods.edits()));
             }
         }
         Map<String, ReportDocument> reports = new LinkedHashMap<>();
@@ -125,15 +123,11 @@ public record SuiteComparison(
         return reports;
     }
 
-    private JudgedSuite judge(String module, Rerun rerun, Edits edits, Path scratch)
-            throws IOException, LimitException {
+    private JudgedSuite judge(String module, Rerun rerun, Edits edits) throws IOException, LimitException {
         SuiteCost suite = now.suites().get(module);
-        Path folder = Files.createTempDirectory(scratch, "suite");
-        Optional<String> baseline = Optional.empty();
-        if (before.baselines().containsKey(module)) {
-            baseline = Optional.of(Baselines.isName(base) ? base : "base");
-            before.restore(module, folder, baseline.get());
-        }
+        Optional<SavedSuite> saved = Optional.ofNullable(before.baselines().get(module));
+        Optional<SavedSuite> renamed =
+                saved.map(it -> it.named(Baselines.isName(base) ? base : "base").renamedFor(suite));
         Predicate<MethodKey> then = among(before.unfinished(), module);
         BaseCommit commit = new BaseCommit(
                 base,
@@ -141,9 +135,11 @@ public record SuiteComparison(
                 then,
                 then.or(among(now.unfinished(), module))
                         .or(row -> before.troubles().containsKey(module)));
-        return new SuiteGate(
-                        folder, limitsOf(suite, baseline.isPresent()), baseline, Optional.empty(), Optional.of(strict))
-                .judge(suite, commit, rerun);
+        if (!saved.map(it -> it.details().keySet())
+                .equals(renamed.map(it -> it.details().keySet()))) {
+            commit = commit.renamed(new Renames(saved.orElseThrow().code(), suite.code())::ofRow);
+        }
+        return SuiteGate.judge(suite, renamed, commit, rerun, limitsOf(suite, saved.isPresent()), strict);
     }
 
     private static Predicate<MethodKey> among(List<ReportedTest> tests, String module) {

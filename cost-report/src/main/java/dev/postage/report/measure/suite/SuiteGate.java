@@ -5,7 +5,6 @@ import dev.postage.report.baseline.Renewal;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.code.CodeDiff;
-import dev.postage.report.cost.code.Renames;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.files.Spelling;
@@ -17,6 +16,7 @@ import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.account.OutsideGrowth;
 import dev.postage.report.verdict.account.SuiteBooks;
+import dev.postage.report.verdict.cause.Base;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.Rerun;
 import dev.postage.report.verdict.suite.GateRule;
@@ -68,18 +68,25 @@ public record SuiteGate(
         Rerun second = recorded.flatMap(saved -> rerun.map(saved::comparable))
                 .map(Rerun::of)
                 .orElse(Rerun.NONE);
-        return judge(suite, recorded, second, Optional.empty());
+        return judge(suite, recorded, second, Base.SAVED);
     }
 
-    /** Judges the suite against a baseline that was saved from another commit just now. */
-    public JudgedSuite judge(SuiteCost suite, BaseCommit base, Rerun rerun) throws LimitException, IOException {
-        Optional<SavedSuite> saved = readBaseline();
-        Optional<SavedSuite> recorded = saved.map(it -> it.renamedFor(suite));
-        boolean renamed = !saved.map(it -> it.details().keySet())
-                .equals(recorded.map(it -> it.details().keySet()));
-        BaseCommit followed =
-                renamed ? base.renamed(new Renames(saved.orElseThrow().code(), suite.code())::ofRow) : base;
-        return judge(suite, recorded, rerun, Optional.of(followed));
+    /**
+     * Judges a suite against another commit, without any file.
+     *
+     * @param recorded that commit's counts, with the names that its tests have in the suite; empty if it has none
+     */
+    public static JudgedSuite judge(
+            SuiteCost suite,
+            Optional<SavedSuite> recorded,
+            BaseCommit base,
+            Rerun rerun,
+            List<String> limits,
+            boolean strict)
+            throws LimitException, IOException {
+        Optional<String> name = recorded.map(saved -> saved.file().name());
+        return new SuiteGate(Path.of(""), limits, name, Optional.empty(), Optional.of(strict))
+                .judge(suite, recorded, rerun, base);
     }
 
     /**
@@ -87,14 +94,14 @@ public record SuiteGate(
      *
      * @throws IOException if it is missing or damaged
      */
-    public Optional<SavedSuite> baselineFor(SuiteCost suite) throws IOException {
+    private Optional<SavedSuite> baselineFor(SuiteCost suite) throws IOException {
         return readBaseline().map(saved -> saved.renamedFor(suite));
     }
 
-    private JudgedSuite judge(SuiteCost suite, Optional<SavedSuite> recorded, Rerun rerun, Optional<BaseCommit> base)
+    private JudgedSuite judge(SuiteCost suite, Optional<SavedSuite> recorded, Rerun rerun, Base base)
             throws LimitException, IOException {
         JudgedSuite checked =
-                check(recorded.map(saved -> saved.comparable(suite)).orElse(suite), recorded);
+                check(recorded.map(saved -> saved.comparable(suite)).orElse(suite), recorded, base);
         JudgedSuite judged = recorded.map(saved -> new GateRule(saved, isStrict(recorded), rerun, base).apply(checked))
                 .orElse(checked);
         return new SuiteBooks(judged, judged.isCompared() ? recorded : Optional.empty(), isStrict(recorded), base)
@@ -135,7 +142,8 @@ public record SuiteGate(
         }
     }
 
-    private JudgedSuite check(SuiteCost suite, Optional<SavedSuite> recorded) throws LimitException, IOException {
+    private JudgedSuite check(SuiteCost suite, Optional<SavedSuite> recorded, Base base)
+            throws LimitException, IOException {
         List<ScopedLimit> parsed = new ArrayList<>();
         for (String text : limits) {
             // when only saving, a limit on growth merely selects the entries to rewrite
@@ -151,7 +159,9 @@ public record SuiteGate(
                 LimitValidator.requireMeasured(check.limit().measure().id(), suite);
             }
         }
-        if (recorded.isPresent() && recorded.get().file().scenarios().isEmpty()) {
+        if (base instanceof Base.Saved
+                && recorded.isPresent()
+                && recorded.get().file().scenarios().isEmpty()) {
             // the judge takes the conditions from the entries, and this baseline has none
             Fingerprint conditions = named(recorded.get().file().name()).conditions();
             return new JudgedSuite(
@@ -210,7 +220,7 @@ public record SuiteGate(
         JudgedSuite checked = new SuiteJudge(earlier, given).judge(saved.comparable(suite));
         return checked.isCompared()
                 ? RenewalPlanner.plan(
-                        saved, suite, new GateRule(saved, strictly, Rerun.NONE, Optional.empty()).apply(checked))
+                        saved, suite, new GateRule(saved, strictly, Rerun.NONE, Base.SAVED).apply(checked))
                 : Renewal.complete(strictly);
     }
 

@@ -12,6 +12,7 @@ import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
+import dev.postage.report.verdict.cause.Base;
 import dev.postage.report.verdict.cause.BaseCommit;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -26,9 +27,8 @@ import java.util.Set;
  *
  * @param baseline empty unless the suite was compared with one
  * @param strict whether small growth fails too
- * @param base empty unless two commits are compared
  */
-public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, boolean strict, Optional<BaseCommit> base) {
+public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, boolean strict, Base base) {
     /** The same suite with its account. */
     public JudgedSuite close() {
         SuiteCost suite = judged.cost();
@@ -58,7 +58,8 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
     private Optional<Unchecked> unchecked(JudgedTest row) {
         // only the build knows the failures at the base, and those outside the test method
         if (row.grown().isEmpty()
-                && base.filter(it -> it.unfinished().test(row.cost().method())).isPresent()) {
+                && base instanceof BaseCommit commit
+                && commit.unfinished().test(row.cost().method())) {
             return Optional.of(Unchecked.FAILING);
         }
         if (row.checks().isEmpty()

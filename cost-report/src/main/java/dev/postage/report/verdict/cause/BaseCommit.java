@@ -22,7 +22,8 @@ public record BaseCommit(
         String name,
         Map<String, LongFunction<Map<MethodKey, Counts>>> rows,
         Predicate<MethodKey> unfinishedThen,
-        Predicate<MethodKey> unfinished) {
+        Predicate<MethodKey> unfinished)
+        implements Base {
 
     /** The name of a row in {@link #rows}. */
     public static String nameOf(TestCost row) {

@@ -17,11 +17,11 @@ import java.util.function.BinaryOperator;
 /** Measures the changed methods and libraries in a row, against the base commit or else against the saved totals. */
 final class ChangeCosts {
     private final SuiteChanges changes;
-    private final Optional<BaseCommit> base;
+    private final Base base;
     private final MethodTotals totals;
     private final Map<MethodKey, MethodKey> owners;
 
-    ChangeCosts(SuiteChanges changes, SuiteCost suite, Optional<BaseCommit> base, MethodTotals totals) {
+    ChangeCosts(SuiteChanges changes, SuiteCost suite, Base base, MethodTotals totals) {
         this.changes = changes;
         this.base = base;
         this.totals = totals;
@@ -35,8 +35,9 @@ final class ChangeCosts {
         TestCost cost = row.test().cost();
         Map<MethodKey, CodeChange> ran = ranBy(row);
         Map<MethodKey, MethodCost> now = cost.costsOf(ran::containsKey);
-        Optional<Map<MethodKey, Counts>> before = base.flatMap(commit -> commit.costsIn(cost));
-        if (base.isPresent() && before.isEmpty()) {
+        Optional<Map<MethodKey, Counts>> before =
+                base instanceof BaseCommit commit ? commit.costsIn(cost) : Optional.empty();
+        if (base instanceof BaseCommit && before.isEmpty()) {
             return List.of();
         }
         List<ChangeCost> costs = new ArrayList<>();

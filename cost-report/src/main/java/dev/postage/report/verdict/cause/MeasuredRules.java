@@ -38,7 +38,7 @@ public final class MeasuredRules implements CauseFinder {
                 + "the tests that both commits have."),
         TIMING("Growth is waived if it is in proportion to longer waits in unchanged code. So is the growth of "
                 + "requests that a few new connections, or another order, can explain."),
-        UNKNOWN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
+        HIDDEN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
         MOVED_WORK("Only with a saved baseline: growth is waived if the row has taken over another one's work, such as "
                 + "filling a cache. No method that it ran may cost that much more in the whole suite."),
         CHANGED_CODE("Growth fails if the changed methods that the row ran, with their callees, grew by at least "
@@ -57,7 +57,7 @@ public final class MeasuredRules implements CauseFinder {
     private record Case(OwnGrowth row, GrowthSize size, List<ChangeCost> costs, Optional<Attribution> cause) {}
 
     private final SuiteChanges changes;
-    private final Optional<BaseCommit> base;
+    private final Base base;
     private final Rerun rerun;
     private final boolean strict;
     private final RequestMix requests;
@@ -68,11 +68,9 @@ public final class MeasuredRules implements CauseFinder {
     /**
      * Prepares to judge a suite, whichever limits it was checked against.
      *
-     * @param base empty for a saved baseline
-     * @param strict whether small growth fails too
+     *  @param strict whether small growth fails too
      */
-    public MeasuredRules(
-            SuiteChanges changes, JudgedSuite suite, Optional<BaseCommit> base, Rerun rerun, boolean strict) {
+    public MeasuredRules(SuiteChanges changes, JudgedSuite suite, Base base, Rerun rerun, boolean strict) {
         this.changes = changes;
         this.base = base;
         this.rerun = rerun;
@@ -115,8 +113,7 @@ public final class MeasuredRules implements CauseFinder {
                 .orElseThrow();
         JudgedTest row = measured.row().test();
         if (decision.waiver().isPresent()) {
-            return row.waived(
-                    decision.waiver().get(), base.map(BaseCommit::name).orElse(""));
+            return row.waived(decision.waiver().get(), base instanceof BaseCommit commit ? commit.name() : "");
         }
         JudgedTest grown = decision.cause()
                 .map(cause -> row.grownBy(cause.contributors(), cause.onlyCalls()))
@@ -160,17 +157,18 @@ public final class MeasuredRules implements CauseFinder {
                         .or(() -> waiveIf(changes.hasOtherData(row), Waiver.OTHER_DATA))
                         .or(() -> waiveIf(changes.isEdited(row) && !outgrewItsEdit(row), Waiver.OTHER_TEST))
                         .or(() -> waiveIf(
-                                base.filter(it -> it.unfinishedThen().test(row.method()))
-                                        .isPresent(),
+                                base instanceof BaseCommit commit
+                                        && commit.unfinishedThen().test(row.method()),
                                 Waiver.UNFINISHED));
             case OTHER_REQUESTS -> waiveIf(hasOtherRequests(measured), Waiver.OTHER_REQUESTS);
             case TIMING ->
                 waiveIf(onlyPolledLonger(measured), Waiver.POLLING)
                         .or(() -> waiveIf(isNoiseOfRequests(row), Waiver.UNCONFIRMED));
-            case UNKNOWN_CODE -> changes.hasKnownCode(row) ? Optional.empty() : Decision.fail(Optional.empty());
-            case MOVED_WORK -> waiveIf(base.isEmpty() && isMovedWork(measured), Waiver.MOVED);
+            case HIDDEN_CODE -> changes.hasKnownCode(row) ? Optional.empty() : Decision.fail(Optional.empty());
+            case MOVED_WORK -> waiveIf(base instanceof Base.Saved && isMovedWork(measured), Waiver.MOVED);
             case CHANGED_CODE -> measured.cause().flatMap(cause -> Decision.fail(Optional.of(cause)));
-            case ELSEWHERE -> base.isPresent() ? elsewhereBetweenCommits(measured) : elsewhereSinceSaving(measured);
+            case ELSEWHERE ->
+                base instanceof BaseCommit ? elsewhereBetweenCommits(measured) : elsewhereSinceSaving(measured);
         };
     }
 
@@ -185,8 +183,8 @@ public final class MeasuredRules implements CauseFinder {
         if (!row.isRequest() || requests.isSame(row) || row.grown().stream().anyMatch(row::cheapestGrew)) {
             return false;
         }
-        boolean settledByRecount = base.isPresent()
-                && (!rerun.wasTried() || rerun.covers(row.test()))
+        boolean settledByRecount = base instanceof BaseCommit
+                && !rerun.missed(row.test())
                 && row.breaksLimitOnOperations()
                 && measured.cause().isPresent();
         return !settledByRecount;
@@ -230,7 +228,7 @@ public final class MeasuredRules implements CauseFinder {
         boolean unknown = changes.reach().ranUnknownCode(row, changes.baseline().code());
         return waiveIf(suspects.isEmpty() && !unknown, Waiver.SAME_CODE)
                 .or(() -> waiveIf(measured.size() == GrowthSize.SMALL && !strict, Waiver.UNMEASURED))
-                .or(() -> waiveIf(rerun.wasTried() && !rerun.covers(row.test()), Waiver.NOT_RECOUNTED))
+                .or(() -> waiveIf(rerun.missed(row.test()), Waiver.NOT_RECOUNTED))
                 .or(() -> blameLikeliest(measured, suspects));
     }
 
@@ -253,7 +251,7 @@ public final class MeasuredRules implements CauseFinder {
         return waiveIf(!counts, Waiver.UNMEASURED).or(() -> blameLikeliest(measured, suspects));
     }
 
-    /** Whether all that a row costs outside the test code is too little to be its growth. */
+    /** Whether the growth must be in the test code, because all other code costs less than half of it. */
     private boolean grewInTestCode(OwnGrowth row) {
         TestCost cost = row.test().cost();
         Counts outside = cost.details().orElseThrow().uses().stream()

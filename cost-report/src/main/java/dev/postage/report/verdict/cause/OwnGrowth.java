@@ -174,7 +174,7 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
         return growth(metric) / (1 + meanBefore(metric));
     }
 
-    /** The same for the broken limit whose metric grew most. */
+    /** The largest factor by which a broken limit's metric has grown: about 2 if it has doubled. */
     public double largestGrowth() {
         return grown.stream()
                 .mapToDouble(check ->

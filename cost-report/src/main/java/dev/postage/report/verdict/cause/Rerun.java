@@ -13,81 +13,109 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A second run of some or all rows. A regression shows in every run, so a default limit must break in both. */
-public final class Rerun {
-    /** There was no second run. */
-    public static final Rerun NONE = new Rerun(Optional.empty(), Optional.empty(), false);
-
-    private final Map<MethodKey, TestCost> rows = new HashMap<>();
-    private final List<MetricId> metrics;
-    private final Optional<SavedSuite> base;
-    private final boolean tried;
-
-    private Rerun(Optional<SuiteCost> now, Optional<SavedSuite> base, boolean tried) {
-        now.filter(SuiteCost::isComplete).ifPresent(again -> again.tests().forEach(row -> rows.put(row.method(), row)));
-        this.metrics = now.map(SuiteCost::metrics).orElse(List.of());
-        this.base = base;
-        this.tried = tried;
-    }
+public sealed interface Rerun {
+    Rerun NONE = new NotTried();
 
     /** A second run of today's code, which is compared with the same baseline. */
-    public static Rerun of(SuiteCost now) {
-        return new Rerun(Optional.of(now), Optional.empty(), true);
-    }
-
-    /** A second run at both commits. It covers no row if either is empty, because it has failed. */
-    public static Rerun ofBoth(Optional<SuiteCost> now, Optional<SavedSuite> base) {
-        return new Rerun(base.isPresent() ? now : Optional.empty(), base, true);
-    }
-
-    /** Waives the default limits that the row kept in the second run. */
-    public JudgedTest clear(JudgedTest test) {
-        return second(test)
-                .map(second -> test.waivedIf(check -> keeps(second, check), Waiver.PASSED_RERUN))
-                .orElse(test);
-    }
-
-    /** Whether each of these rows ran again, and broke all the same limits. */
-    public boolean confirms(List<JudgedTest> tests) {
-        return tests.stream()
-                .allMatch(test -> covers(test) && clear(test).checks().equals(test.checks()));
-    }
-
-    boolean wasTried() {
-        return tried;
+    static Rerun of(SuiteCost now) {
+        return new OfSameCode(rowsOf(now), now.metrics());
     }
 
     /** Whether the row ran again, as often on both sides and without further exceptions. */
-    public boolean covers(JudgedTest test) {
-        return second(test).isPresent();
+    boolean covers(JudgedTest test);
+
+    /** Whether a row that it {@link #covers} kept one of its limits. */
+    boolean keeps(JudgedTest test, LimitCheck check);
+
+    /** Whether there was a second run, but it has no result for this row. */
+    default boolean missed(JudgedTest test) {
+        return !(this instanceof NotTried) && !covers(test);
     }
 
-    private Optional<JudgedTest> second(JudgedTest test) {
-        Optional<TestCost> again = Optional.ofNullable(rows.get(test.cost().method()))
-                .filter(row -> row.thrown() <= test.cost().thrown());
-        if (base.isPresent()) {
-            return again.filter(row -> !base.get().isRepaired(row))
-                    .filter(row -> row.row().isRequest()
-                            || row.allRuns().runs() == test.cost().allRuns().runs())
-                    .map(row -> JudgedTest.unchecked(row, base))
-                    .filter(row -> row.runsBefore() == row.cost().allRuns().runs());
-        }
-        return again.filter(row -> row.allRuns().runs() == test.cost().allRuns().runs())
-                .map(row -> new JudgedTest(row, test.firstBefore(), test.laterBefore(), List.of()));
+    /** Waives the default limits that the row kept in the second run. */
+    default JudgedTest clear(JudgedTest test) {
+        return covers(test) ? test.waivedIf(check -> keeps(test, check), Waiver.PASSED_RERUN) : test;
     }
 
-    /** Among other tests, a test pays for other caches on both sides. So only the amount of its growth is compared. */
-    private boolean keeps(JudgedTest second, LimitCheck check) {
-        Measure measure = check.limit().measure();
-        if (!metrics.contains(measure.id())) {
+    /** Whether the row ran again, and broke all the same limits. */
+    default boolean confirms(JudgedTest test) {
+        return covers(test) && clear(test).checks().equals(test.checks());
+    }
+
+    private static Map<MethodKey, TestCost> rowsOf(SuiteCost suite) {
+        return suite.isComplete()
+                ? suite.tests().stream().collect(Collectors.toMap(TestCost::method, row -> row))
+                : Map.of();
+    }
+
+    /** There has been no second run. */
+    record NotTried() implements Rerun {
+        @Override
+        public boolean covers(JudgedTest test) {
             return false;
         }
-        return base.isEmpty()
-                ? check.allowed().orElseThrow().permits(second.mean(measure))
-                : second.meanBefore(measure)
-                        .filter(before -> OwnGrowth.value(second.mean(measure)) - OwnGrowth.value(before)
-                                <= OwnGrowth.allowedGrowth(check))
-                        .isPresent();
+
+        @Override
+        public boolean keeps(JudgedTest test, LimitCheck check) {
+            return false;
+        }
+    }
+
+    /** Only today's code ran again. */
+    record OfSameCode(Map<MethodKey, TestCost> rows, List<MetricId> metrics) implements Rerun {
+        @Override
+        public boolean covers(JudgedTest test) {
+            TestCost again = rows.get(test.cost().method());
+            return again != null
+                    && again.thrown() <= test.cost().thrown()
+                    && again.allRuns().runs() == test.cost().allRuns().runs();
+        }
+
+        @Override
+        public boolean keeps(JudgedTest test, LimitCheck check) {
+            Measure measure = check.limit().measure();
+            JudgedTest again =
+                    new JudgedTest(rows.get(test.cost().method()), test.firstBefore(), test.laterBefore(), List.of());
+            return metrics.contains(measure.id())
+                    && check.allowed().orElseThrow().permits(again.mean(measure));
+        }
+    }
+
+    /** Both commits ran again. A row that is not among the {@code rows} could not be counted. */
+    record OfBothCommits(Map<MethodKey, JudgedTest> rows) implements Rerun {
+        /** Keeps those of the suspects that did the same work on both sides. */
+        public static OfBothCommits of(List<JudgedTest> suspects, SuiteCost now, SavedSuite base) {
+            Map<MethodKey, TestCost> counted = rowsOf(now);
+            Map<MethodKey, JudgedTest> rows = new HashMap<>();
+            for (JudgedTest test : suspects) {
+                Optional.ofNullable(counted.get(test.cost().method()))
+                        .filter(row -> row.thrown() <= test.cost().thrown() && !base.isRepaired(row))
+                        .filter(row -> row.row().isRequest()
+                                || row.allRuns().runs() == test.cost().allRuns().runs())
+                        .map(row -> JudgedTest.unchecked(row, Optional.of(base)))
+                        .filter(row -> row.runsBefore() == row.cost().allRuns().runs())
+                        .ifPresent(row -> rows.put(row.cost().method(), row));
+            }
+            return new OfBothCommits(rows);
+        }
+
+        @Override
+        public boolean covers(JudgedTest test) {
+            return rows.containsKey(test.cost().method());
+        }
+
+        /** Among other tests, a test pays for other caches on both sides. So only the amount of its growth is compared. */
+        @Override
+        public boolean keeps(JudgedTest test, LimitCheck check) {
+            JudgedTest again = rows.get(test.cost().method());
+            Measure measure = check.limit().measure();
+            return again.meanBefore(measure)
+                    .filter(before -> OwnGrowth.value(again.mean(measure)) - OwnGrowth.value(before)
+                            <= OwnGrowth.allowedGrowth(check))
+                    .isPresent();
+        }
     }
 }

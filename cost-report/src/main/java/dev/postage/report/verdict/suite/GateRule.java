@@ -12,7 +12,7 @@ import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
-import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.cause.Base;
 import dev.postage.report.verdict.cause.CauseFinder;
 import dev.postage.report.verdict.cause.GrowthSize;
 import dev.postage.report.verdict.cause.MeasuredRules;
@@ -23,7 +23,6 @@ import dev.postage.report.verdict.legacy.LegacyRules;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -35,9 +34,8 @@ import java.util.stream.Stream;
  * a {@link CauseFinder} says whether growth beyond each of them counts.
  *
  * @param strict whether all growth that changed code explains fails
- * @param base empty for a saved baseline
  */
-public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Optional<BaseCommit> base) {
+public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base base) {
     /** The least growth in objects that gets a notice. */
     private static final int NOTABLE_PERCENT = 1;
 

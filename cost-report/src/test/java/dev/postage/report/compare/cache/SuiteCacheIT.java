@@ -2,6 +2,8 @@ package dev.postage.report.compare.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.compare.builds.Adjustments;
 import dev.postage.report.compare.builds.BuildLog;
 import dev.postage.report.compare.builds.BuildResult;
@@ -19,6 +21,8 @@ import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.BuiltCode;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.Secrets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SuiteCacheIT {
     private static final ReportedTest SKIPPED = new ReportedTest("", "TillTest", "stores");
     private static final SavedSuites SAVED = new SavedSuites(
-            Map.of("", "costs"),
+            Map.of("", storedBaseline()),
             Map.of(),
             List.of(),
             List.of(),
@@ -242,6 +246,14 @@ final class SuiteCacheIT {
         return cache().find(new Commit("main", snapshot()), "", Map.of("", libraries), passing(passed));
     }
 
+    private static SavedSuite storedBaseline() {
+        try {
+            return SuiteBaseline.parse(Files.readString(Path.of("src/test/resources/suite/version-7.tests")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private SuiteCache cache() {
         return new SuiteCache(repository, variables, message -> {});
     }
@@ -250,9 +262,7 @@ final class SuiteCacheIT {
         return new CountedSuites(
                 Map.of(),
                 new TestOutcomes(tests, Set.of(), Set.of(), Map.of()),
-                List.of(),
-                List.of(),
-                List.of(),
+                Map.of(),
                 false,
                 Map.of(),
                 Map.of(),
@@ -262,7 +272,7 @@ final class SuiteCacheIT {
                         List.of(),
                         Map.of(),
                         Map.of(),
-                        new Adjustments(true, false, List.of(), List.of(), false, List.of(), List.of()),
+                        new Adjustments(true, false, List.of(), List.of(), false, List.of(), List.of(), List.of()),
                         new BuildLog("", new Secrets(Path.of("")))));
     }
 }

@@ -1,0 +1,29 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.util.List;
+
+/** Builds commits and runs their tests. The files that a result names are valid until another commit is asked for. */
+public interface Builds {
+    /**
+     * Builds a commit as far as necessary, and runs tests.
+     *
+     * @param step what the user is told while tests run, up to the name of the commit
+     * @throws LaunchException if it cannot be checked out, or its build cannot be started
+     */
+    BuildResult run(String step, Commit commit, TestSelection tests)
+            throws LaunchException, IOException, InterruptedException;
+
+    /**
+     * Compiles a commit unless its tests have run. Their caller reports the modules that failed then.
+     *
+     * @return the modules in the user's folder that were built
+     * @throws LaunchException if it has to be compiled, and does not build
+     */
+    List<BuiltModule> build(Commit commit) throws LaunchException, IOException, InterruptedException;
+
+    /** An error that goes on to say how the run differed from the user's build, and where its log is. */
+    LaunchException failure(String reason, BuildResult result);
+}
