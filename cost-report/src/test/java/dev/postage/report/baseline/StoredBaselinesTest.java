@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Writing a released baseline again gives the same text, so reading it has lost nothing. */
 final class StoredBaselinesTest {
     @ParameterizedTest
-    @CsvSource({"8cb5178, main", "66019e04, benchmark"})
+    @CsvSource({"8cb5178, main", "66019e04, benchmark", "ea548768, retained"})
     void readsScenariosWhole(StoredRelease release, String name) throws IOException {
         Path file = release.files().resolve("baselines/" + name + ".txt");
 
@@ -22,7 +22,7 @@ final class StoredBaselinesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8cb5178, suite", "8cb5178, snapshot", "66019e04, suite", "5d0d83e4, suite"})
+    @CsvSource({"8cb5178, suite", "8cb5178, snapshot", "66019e04, suite", "5d0d83e4, suite", "ea548768, suite"})
     void readsTestsAndRequestsWhole(StoredRelease release, String name) throws IOException {
         Path file = release.files().resolve("baselines/" + name + ".tests");
 

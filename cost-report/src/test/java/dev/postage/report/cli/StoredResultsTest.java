@@ -28,7 +28,10 @@ final class StoredResultsTest extends ReadCommandFixture {
         "8cb5178, suite-same.counts",
         "8cb5178, snapshot-same/shop.counts",
         "66019e04, suite-same.counts",
-        "5d0d83e4, suite-same.counts"
+        "5d0d83e4, suite-same.counts",
+        "ea548768, suite-same.counts",
+        "ea548768, suite-lines.counts",
+        "ea548768, retained.counts"
     })
     void readsEveryBlockOfACountsFile(StoredRelease release, String name) throws IOException {
         release.copyTo(folder);
@@ -44,7 +47,8 @@ final class StoredResultsTest extends ReadCommandFixture {
         "8cb5178, suite, suite-same.counts, suite-grown.counts",
         "8cb5178, snapshot, snapshot-same, snapshot-grown",
         "66019e04, suite, suite-same.counts, suite-grown.counts",
-        "5d0d83e4, suite, suite-same.counts, suite-grown.counts"
+        "5d0d83e4, suite, suite-same.counts, suite-grown.counts",
+        "ea548768, suite, suite-same.counts, suite-grown.counts"
     })
     void countsKeepTheirVerdicts(StoredRelease release, String baseline, String same, String grown) throws IOException {
         release.copyTo(folder);
@@ -70,7 +74,10 @@ final class StoredResultsTest extends ReadCommandFixture {
         "5d0d83e4, moved.json, 0, 3 notices",
         "5d0d83e4, compare.json, 3, '1,335 -> 4,650'",
         "5d0d83e4, compare.json, 3, Compiles a regular expression for each call",
-        "5d0d83e4, count.json, 0, '4,691.0'"
+        "5d0d83e4, count.json, 0, '4,691.0'",
+        "ea548768, suite.json, 3, Shop.order(Shop.java:11)",
+        "ea548768, compare.json, 3, Postage-Accept: Shop#isName +390%",
+        "ea548768, lines.json, 0, Shop.isName(Shop.java:28)"
     })
     void aResultIsReadWholeAndKeepsItsVerdict(StoredRelease release, String name, int exitCode, String finding)
             throws Exception {
