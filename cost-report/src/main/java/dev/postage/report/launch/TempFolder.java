@@ -3,16 +3,13 @@ package dev.postage.report.launch;
 import dev.postage.report.files.FolderLock;
 import dev.postage.report.files.PrivateFolder;
 import dev.postage.report.launch.process.OrphanKiller;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -111,39 +108,26 @@ public final class TempFolder {
     }
 
     /** Deletes a file, or a folder with its content, as far as possible. Links are not followed. */
-    public static void removeAll(Path folder) {
-        try {
-            Files.walkFileTree(folder, new Removal());
-        } catch (IOException gone) {
-            // the system cleans up its temporary directory eventually
-        }
-    }
-
-    /** Removes files before the folder that holds them; another command may be doing the same. */
-    private static final class Removal extends SimpleFileVisitor<Path> {
-        @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            try {
-                Files.deleteIfExists(file);
-            } catch (AccessDeniedException e) {
-                // Windows keeps read-only files, such as Git's objects
-                if (!attributes.isRegularFile() || !file.toFile().setWritable(true)) {
-                    throw e;
-                }
-                Files.deleteIfExists(file);
+    public static void removeAll(Path path) {
+        File file = path.toFile();
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            // a build may leave folders that even their owner cannot list or change
+            file.setReadable(true);
+            file.setWritable(true);
+            file.setExecutable(true);
+            try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
+                children.forEach(TempFolder::removeAll);
+            } catch (IOException | DirectoryIteratorException gone) {
+                // another command may be deleting it too
             }
-            return FileVisitResult.CONTINUE;
         }
-
-        @Override
-        public FileVisitResult visitFileFailed(Path file, IOException gone) {
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult postVisitDirectory(Path folder, IOException failure) throws IOException {
-            Files.deleteIfExists(folder);
-            return FileVisitResult.CONTINUE;
+        try {
+            Files.deleteIfExists(path);
+        } catch (IOException e) {
+            // Windows keeps read-only files, such as Git's objects
+            if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) && file.setWritable(true)) {
+                file.delete();
+            }
         }
     }
 }

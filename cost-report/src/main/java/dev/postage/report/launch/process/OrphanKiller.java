@@ -34,7 +34,9 @@ public final class OrphanKiller {
               done
             }
             freeze $pids
-            rm -rf -- "$@"
+            for folder do
+              rm -rf "$folder" || { find "$folder" -type d ! -perm -700 -exec chmod u+rwx {} ';'; rm -rf "$folder"; }
+            done
             kill -KILL $all
             """;
 
