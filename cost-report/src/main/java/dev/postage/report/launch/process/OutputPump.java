@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Drains a process's output on a background thread, so that the process never blocks on a full pipe. It passes all of the
@@ -12,6 +15,8 @@ import java.util.List;
  */
 final class OutputPump {
     private static final long DRAIN_LIMIT_MS = 2_000;
+
+    static final Executor AFTER_DRAINING = CompletableFuture.delayedExecutor(DRAIN_LIMIT_MS, TimeUnit.MILLISECONDS);
 
     private final OutputTail tail;
     private final Thread reader;

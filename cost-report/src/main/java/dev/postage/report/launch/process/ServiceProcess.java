@@ -35,12 +35,15 @@ public final class ServiceProcess implements AutoCloseable {
     /** How many answers are outstanding, starting with {@code ready}. */
     private int outstanding = 1;
 
+    @SuppressWarnings("FutureReturnValueIgnored") // closing the queue cannot fail
     private ServiceProcess(String name, String marker, SecretMask mask, ProcessTree tree) {
         this.name = name;
         this.marker = marker;
         this.mask = mask;
         this.tree = tree;
         this.output = OutputPump.start(tree.process().getInputStream(), lines, mask, lines::close);
+        // the output does not end while a process that it left behind keeps the pipe open
+        tree.process().onExit().thenRunAsync(lines::close, OutputPump.AFTER_DRAINING);
     }
 
     /**

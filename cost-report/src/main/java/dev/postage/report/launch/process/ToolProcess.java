@@ -1,5 +1,6 @@
 package dev.postage.report.launch.process;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -13,6 +14,9 @@ public final class ToolProcess implements AutoCloseable {
 
     private static final long POLL_MS = 200;
 
+    /** How often to wait for the rest of the output. A single long wait could pass while this JVM is suspended. */
+    private static final int DRAIN_POLLS = 10;
+
     private final ProcessTree tree;
 
     /** Takes over a process that has just started. */
@@ -21,7 +25,8 @@ public final class ToolProcess implements AutoCloseable {
     }
 
     /**
-     * Waits until it has exited, and returns its standard output.
+     * Waits until it has exited, and returns its standard output. A process that it leaves behind may keep
+     * the pipe open, so the output need not have ended.
      *
      * @throws IOException if that cannot be read
      * @throws InterruptedException also if it died of a signal that is ending this process too
@@ -29,16 +34,24 @@ public final class ToolProcess implements AutoCloseable {
     public byte[] await() throws IOException, InterruptedException {
         Process process = tree.process();
         process.getOutputStream().close();
-        FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
-        Thread reader = new Thread(output, "tool output");
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        FutureTask<Long> reading =
+                new FutureTask<>(() -> process.getInputStream().transferTo(output));
+        Thread reader = new Thread(reading, "tool output");
         reader.setDaemon(true);
         reader.start();
         while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
             tree.findDescendants();
         }
         TerminalSignal.await(process.exitValue());
+        for (int i = 0; i < DRAIN_POLLS; i++) {
+            reader.join(POLL_MS);
+        }
         try {
-            return output.get();
+            if (reading.isDone()) {
+                reading.get();
+            }
+            return output.toByteArray();
         } catch (ExecutionException e) {
             throw new IOException(e.getCause().getMessage(), e);
         }
