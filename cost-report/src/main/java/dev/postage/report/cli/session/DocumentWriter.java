@@ -188,7 +188,7 @@ public final class DocumentWriter {
 
     private void writeFiles(ReportDocument document, Map<String, ReportDocument> parts, String comment)
             throws IOException {
-        String markdown = LocalPaths.removeFrom(comment, localFolders());
+        String markdown = LocalPaths.removeFrom(comment, localFolders(), document);
         new JobSummary(console).add(markdown);
         for (Format format : files.keySet()) {
             if (format == Format.JSON && !isOnStandardOutput(format)) {

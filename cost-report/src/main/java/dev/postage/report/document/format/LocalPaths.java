@@ -1,8 +1,12 @@
 package dev.postage.report.document.format;
 
+import dev.postage.report.document.ReportDocument;
+import java.io.File;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.regex.Matcher;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,27 +18,65 @@ public final class LocalPaths {
     /** An entity ends in a semicolon, which otherwise ends a path. */
     private static final String NAME = "(?:(?!&#92;)&#[0-9]++;|[^\\s/\\\\`<|'\"():;,&])++";
 
+    /** Lines to paste, accept lines in a sentence, and the paths of requests and URLs. */
+    private static final String KEPT = "(?ms:^```text$.*?^```$)|Postage-Accept: [^%\\n]*+"
+            + "|\\b(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE) /\\S*+|\\b(?!file:)\\w++://[^\\s`<]*+";
+
+    /** After anything else, such as the brace of a variable, a slash continues a longer name. */
+    private static final String START =
+            "(?<=^|[\\s`>'\"(\\[<=,:]|&#(?:34|60|62|91|96);|(?<!&#\\d{2,3});|file://|\\s\\*\\*|^\\*\\*)";
+
+    /** A folder such as {@code /app} is as likely to begin a route, so a path in it must be recognisable as a file. */
+    private static final Pattern ROUTE_PREFIX = Pattern.compile("/(?!tmp$|root$)[^/]+");
+
+    private static final Pattern BUILD_FILE = Pattern.compile("./(src|target|build)/|[.](java|kt|jar|log)\\b");
+
     private LocalPaths() {}
 
     /**
-     * Reduces each path in one of these folders to its last name.
+     * Reduces each path in one of these folders to its last name, unless it is part of a name in the report.
      *
      * @param folders absolute paths; the root of a file system is ignored
      */
-    public static String removeFrom(String markdown, Collection<String> folders) {
+    public static String removeFrom(String markdown, Collection<String> folders, ReportDocument report) {
         String roots = folders.stream()
-                .map(folder -> folder.replaceFirst("[/\\\\]+$", ""))
+                // on macOS, /var and /tmp are links into /private
+                .map(folder -> folder.replaceAll("^/private(?=/)|[/\\\\]+$", ""))
                 .filter(folder -> folder.length() > 2)
-                .flatMap(folder -> Stream.of(folder, MarkdownEscaper.text(folder)))
+                .flatMap(LocalPaths::spellings)
                 .sorted(Comparator.comparingInt(folder -> -folder.length()))
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));
-        // after an HTTP method, the same text is the path of a request
-        Pattern path = Pattern.compile(
-                "(?<![\\w.}-])(?<![A-Z]{3} )(?:" + roots + ")(?![\\w-])(?:" + SEPARATOR + "(" + NAME + "))*+");
-        return roots.isEmpty()
-                ? markdown
-                : path.matcher(markdown)
-                        .replaceAll(found -> found.group(1) == null ? "." : Matcher.quoteReplacement(found.group(1)));
+        String names = names(report).flatMap(LocalPaths::spellings).collect(Collectors.joining("\n"));
+        Pattern path = Pattern.compile("(?m)" + KEPT + "|" + START + "(?:/private)?(" + roots
+                + ")(?![.]?[\\w\\p{L}-]|&#95;)(?:" + SEPARATOR + "(" + NAME + "))*+");
+        return roots.isEmpty() ? markdown : path.matcher(markdown).replaceAll(found -> replacement(found, names));
+    }
+
+    private static String replacement(MatchResult found, String names) {
+        String path = found.group().replaceFirst("[.*]+$", "");
+        boolean local = found.group(1) != null
+                && !names.contains(path)
+                && (!ROUTE_PREFIX.matcher(found.group(1)).matches()
+                        || BUILD_FILE.matcher(path).find()
+                        || new File(path).isFile());
+        return !local ? "$0" : found.group(2) == null ? "." : "$2";
+    }
+
+    private static Stream<String> spellings(String text) {
+        return Stream.of(text, MarkdownEscaper.text(text));
+    }
+
+    /** Those of scenarios, tests and requests, and of what they count, such as SQL statements. */
+    private static Stream<String> names(ReportDocument report) {
+        List<String> names = new ArrayList<>();
+        report.scenarios().forEach(scenario -> names.add(scenario.name()));
+        report.measured().forEach(scenario -> scenario.metricDetails().items().forEach(item -> names.add(item.item())));
+        report.suites().stream().flatMap(suite -> suite.tests().stream()).forEach(test -> {
+            names.add(test.name());
+            test.firstItems().forEach(item -> names.add(item.item()));
+            test.laterItems().forEach(item -> names.add(item.item()));
+        });
+        return names.stream().filter(name -> name.contains("/") || name.contains("\\"));
     }
 }
