@@ -6,7 +6,7 @@ import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Steps;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.builds.TestSelection;
-import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.git.ProjectCopy;
 import dev.postage.report.compare.suites.ReportedTest;
 import dev.postage.report.compare.suites.TestOutcomes;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -21,13 +21,9 @@ import dev.postage.report.measure.suite.BuildFolders;
 import dev.postage.report.measure.suite.BuildLayout;
 import dev.postage.report.measure.suite.SuiteReader;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -69,55 +65,23 @@ public record ProjectTests(
                                 + " Run the command in a Maven or Gradle project"));
         steps.step("copying the project");
         Path folder = TempFolder.make(cleanup).toRealPath();
-        Optional<WorkingCopy> repository = repository(folder);
-        Path original = repository.map(WorkingCopy::root).orElse(top).toRealPath();
-        Path root = Files.createDirectory(folder.resolve("checkout"))
-                .resolve(Objects.toString(original.getFileName(), "project"));
+
+        ProjectCopy copy = ProjectCopy.of(directory.toRealPath(), top, included, folder, cleanup, notes);
+        Path original = copy.included().root().toRealPath();
+        Path root = copy.root();
         Build build = new Build(
                 root, original.relativize(directory.toRealPath()).toString(), buildArguments, false, cleanup, steps);
-        if (repository.isPresent()) {
-            repository.get().include(included);
-            build.hide(repository.get().included());
-            repository.get().checkOut(repository.get().snapshot(List.of(folder), notes), root);
-            repository.get().missingFiles().ifPresent(notes);
-        } else {
-            copy(original, root, folder);
-        }
+        build.hide(copy.included());
+
         steps.step("building the project");
         Path classCache = new ResultCache(environment).classFolder(original).orElse(folder);
         SuiteAgent agent = new SuiteAgent(AgentJar.loadable(), classCache, List.of(option));
         BuildResult result = build.runFirst(
                 TestSelection.ordinary(List.of(), Set.of(), Optional.of(agent)),
                 "running the tests",
-                () -> copy(original, root, folder));
+                () -> ProjectCopy.of(directory.toRealPath(), top, included, folder, cleanup, repeated -> {}));
         steps.step("reading the counts");
         return read(result, root);
-    }
-
-    /** Empty unless Git knows the project. Builds often ask it for their version, so a clone suits them best. */
-    private Optional<WorkingCopy> repository(Path scratch) throws InterruptedException {
-        try {
-            WorkingCopy repository = new WorkingCopy(directory, scratch, cleanup);
-            return repository.hasCommittedFiles() ? Optional.of(repository) : Optional.empty();
-        } catch (LaunchException noRepository) {
-            return Optional.empty();
-        }
-    }
-
-    /** Leaves out what builds have written, and the temporary folder in case it is inside the project. */
-    private static void copy(Path from, Path to, Path scratch) throws IOException {
-        Files.copy(from, to, LinkOption.NOFOLLOW_LINKS);
-        if (Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) {
-            boolean module = Build.isIn(from) || Files.isDirectory(from.resolve("src"));
-            try (DirectoryStream<Path> children = Files.newDirectoryStream(from)) {
-                for (Path child : children) {
-                    boolean output = module && Project.isGenerated(child) && !Build.isIn(child);
-                    if (!output && !child.endsWith(".gradle") && !child.endsWith(".git") && !child.equals(scratch)) {
-                        copy(child, to.resolve(child.getFileName()), scratch);
-                    }
-                }
-            }
-        }
     }
 
     private Counted read(BuildResult result, Path root) throws LaunchException, IOException {

@@ -1,8 +1,12 @@
 package dev.postage.report.compare.git;
 
 import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +25,9 @@ import java.util.stream.Stream;
  */
 public record Git(Path directory, Map<String, String> variables, List<String> settings, Cleanup cleanup) {
     static final int SHA_1_DIGITS = 40;
+
+    /** The setting that every error about a repository's owner names, in any language. */
+    static final String SAFE_DIRECTORY = "safe.directory";
 
     /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
     private static final List<String> SETTINGS = List.of(
@@ -41,6 +48,44 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
 
     Git(Path directory, Cleanup cleanup) {
         this(directory, Map.of(), SETTINGS, cleanup);
+    }
+
+    /**
+     * Git for the repository that a folder is in, if there is one. Git distrusts that of another user, whose settings
+     * could run commands. That adds no risk if the same user owns the folder or its build, which Postage runs anyway.
+     *
+     * @throws LaunchException if the repository belongs to anyone else
+     */
+    static Git at(Path folder, Cleanup cleanup) throws LaunchException, InterruptedException {
+        Git git = new Git(folder, cleanup);
+        ExternalTool.Result found = git.run("rev-parse", "--show-toplevel");
+        if (found.exitCode() == 0 || !found.text().contains(SAFE_DIRECTORY)) {
+            // a hook's variables are wrong once it changes folder, so they only serve a working tree without .git
+            return found.exitCode() == 0 ? git : git.inheriting("GIT_DIR").inheriting("GIT_WORK_TREE");
+        }
+        Path top = top(folder).orElse(folder);
+        if (Stream.of("", "pom.xml", "build.gradle", "build.gradle.kts")
+                .noneMatch(name -> haveSameOwner(folder.resolve(name), top.resolve(".git")))) {
+            throw new LaunchException("the repository in " + top
+                    + " has another owner than this project. If you trust it," + " run: git config --global --add "
+                    + SAFE_DIRECTORY + " " + ShellQuoting.join(List.of(top.toString())));
+        }
+        return git.with("GIT_DIR", top.resolve(".git").toString()).with("GIT_WORK_TREE", top.toString());
+    }
+
+    /** The nearest folder, from this one upwards, that has a {@code .git}. */
+    static Optional<Path> top(Path folder) {
+        return Stream.iterate(folder, each -> each != null, Path::getParent)
+                .filter(each -> Files.exists(each.resolve(".git")))
+                .findFirst();
+    }
+
+    private static boolean haveSameOwner(Path one, Path other) {
+        try {
+            return Files.getOwner(one).equals(Files.getOwner(other, LinkOption.NOFOLLOW_LINKS));
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     Git with(String variable, String value) {

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param outputs the files and folders that Postage writes, as real paths
  */
 record NewFiles(Git git, List<Path> outputs, IncludedFiles included) {
-    private static final Pattern BUILD_OUTPUT = Pattern.compile("(?<=^|/)(target|build|[.](gradle|kotlin|m2))(?=/)");
+    private static final Pattern BUILD_OUTPUT =
+            Pattern.compile("(?<=^|/)(target|build|node_modules|[.](gradle|kotlin|m2))(?=/)");
 
     /** Adds those that are part of the user's change to the index, unless one of the pathspecs excludes them. */
     void add(List<String> pathspecs, Consumer<String> warnings) throws LaunchException, InterruptedException {
@@ -44,7 +45,7 @@ record NewFiles(Git git, List<Path> outputs, IncludedFiles included) {
         Set<String> paths = new TreeSet<>();
         for (String path : git.untracked("--exclude-standard")) {
             ownOutput(path)
-                    .or(() -> buildOutput(path, tracked))
+                    .or(() -> buildOutput(git.directory(), path, tracked))
                     .or(() -> Optional.of(path).filter(name -> name.endsWith("/")))
                     .ifPresent(paths::add);
         }
@@ -60,22 +61,27 @@ record NewFiles(Git git, List<Path> outputs, IncludedFiles included) {
     }
 
     /** A package, a module or a folder of scripts may be called {@code build} too. A Gradle module needs no build file. */
-    private Optional<String> buildOutput(String path, String tracked) {
+    static Optional<String> buildOutput(Path root, String path, String tracked) {
         return BUILD_OUTPUT
                 .matcher(path)
                 .results()
                 .map(match -> path.substring(0, match.end()))
-                .filter(folder -> hasBuildFile(folder + "/..") || exists(folder + "/../src"))
-                .filter(folder -> !hasBuildFile(folder) && !tracked.contains("\0" + folder + "/"))
+                .filter(folder -> !folder.matches("(.*/)?src/[^/]+/resources/.*"))
+                .filter(folder -> isModule(root, "./" + folder.substring(0, folder.lastIndexOf('/') + 1)))
+                .filter(folder -> !hasBuildFile(root, folder) && !tracked.contains("\0" + folder + "/"))
                 .findFirst();
     }
 
-    private boolean hasBuildFile(String folder) {
-        return Stream.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
-                .anyMatch(name -> exists(folder + "/" + name));
+    private static boolean isModule(Path root, String folder) {
+        return hasBuildFile(root, folder) || exists(root, folder + "src");
     }
 
-    private boolean exists(String path) {
-        return new File(git.directory().toFile(), path).exists();
+    private static boolean hasBuildFile(Path root, String folder) {
+        return Stream.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
+                .anyMatch(name -> exists(root, folder + "/" + name));
+    }
+
+    private static boolean exists(Path root, String path) {
+        return new File(root.toFile(), path).exists();
     }
 }

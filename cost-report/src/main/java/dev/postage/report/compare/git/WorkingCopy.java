@@ -36,6 +36,7 @@ public final class WorkingCopy {
     private final List<String> lfsFetches = new ArrayList<>();
     private final Git usersGit;
     private IncludedFiles included;
+    private Optional<String> brokenLinks = Optional.empty();
 
     /**
      * @param directory any folder of the repository
@@ -43,11 +44,7 @@ public final class WorkingCopy {
      * @throws LaunchException if the directory is in no repository
      */
     public WorkingCopy(Path directory, Path scratch, Cleanup cleanup) throws LaunchException, InterruptedException {
-        Git git = new Git(directory, cleanup);
-        // a hook's variables are wrong once it changes folder, so they only serve a working tree without .git
-        if (git.run("rev-parse", "--show-toplevel").exitCode() != 0) {
-            git = git.inheriting("GIT_DIR").inheriting("GIT_WORK_TREE");
-        }
+        Git git = Git.at(directory, cleanup);
         this.directory = directory;
         this.root = Path.of(git.required("rev-parse", "--show-toplevel"));
         this.prefix = git.required("rev-parse", "--show-prefix");
@@ -86,10 +83,19 @@ public final class WorkingCopy {
         return commit.get();
     }
 
-    /** Whether {@code HEAD} has any file in the user's folder, which it lacks if that is new or ignored. */
-    public boolean hasCommittedFiles() throws LaunchException, InterruptedException {
-        ExternalTool.Result files = usersGit.run("ls-tree", "--name-only", "HEAD");
+    /** Whether {@code HEAD} has any file in the top folder of a build, which it lacks if that is new or ignored. */
+    boolean hasCommittedFiles(Path folder) throws LaunchException, InterruptedException {
+        ExternalTool.Result files =
+                usersGit.in(folder.startsWith(root) ? folder : directory).run("ls-tree", "--name-only", "HEAD");
         return files.exitCode() == 0 && !files.text().isBlank();
+    }
+
+    /** The ignored files and folders, relative to a folder; none if that is ignored as a whole. */
+    List<String> ignored(Path folder) throws LaunchException, InterruptedException {
+        Git git = usersGit.in(folder);
+        boolean whole = !folder.equals(root)
+                && git.run("check-ignore", folder.toString()).exitCode() != 1;
+        return whole ? List.of() : git.untracked("--ignored", "--exclude-standard", "--directory");
     }
 
     /** The messages of the commits that {@code HEAD} has and the base lacks, by abbreviated hash, the newest first. */
@@ -138,7 +144,15 @@ public final class WorkingCopy {
 
     /** Gives later checkouts the untracked files that these paths or globs match, and an untracked build wrapper. */
     public void include(List<String> patterns) throws LaunchException, InterruptedException {
-        included = IncludedFiles.find(usersGit.in(root.resolve(prefix)), root, patterns);
+        included = IncludedFiles.find(this::untracked, root.resolve(prefix), root, patterns);
+    }
+
+    private List<Path> untracked(Path folder, List<String> globs) throws LaunchException, InterruptedException {
+        boolean nested = Git.top(folder).filter(top -> !root.startsWith(top)).isPresent();
+        Git git = nested ? Git.at(folder, cleanup) : usersGit.in(folder);
+        return git.untracked(Git.words("--", globs)).stream()
+                .map(folder::resolve)
+                .toList();
     }
 
     public IncludedFiles included() {
@@ -211,6 +225,7 @@ public final class WorkingCopy {
         lfsFetches.clear();
         checkOut(repository, commit, root, folder);
         included.copyTo(folder);
+        brokenLinks = included.brokenLinks(folder);
         return held;
     }
 
@@ -262,13 +277,13 @@ public final class WorkingCopy {
 
     private Optional<SourceRepository> repositoryIn(Path folder) throws LaunchException, InterruptedException {
         return Files.exists(folder.resolve(".git"))
-                ? Optional.of(SourceRepository.of(new Git(folder, cleanup)))
+                ? Optional.of(SourceRepository.of(Git.at(folder, cleanup)))
                 : Optional.empty();
     }
 
-    /** Says which submodules or Git LFS files the last checkout lacked, and how to get them; empty if it was complete. */
+    /** Says which linked files, submodules or Git LFS files the last checkout lacked, and how to get them; empty if it was complete. */
     public Optional<String> missingFiles() {
-        List<String> advice = new ArrayList<>();
+        List<String> advice = new ArrayList<>(brokenLinks.stream().toList());
         if (!missingSubmodules.isEmpty()) {
             advice.add("Submodules that were never cloned stay empty: " + String.join(", ", missingSubmodules)
                     + ". Clone them with: "

@@ -1,43 +1,68 @@
 package dev.postage.report.compare.tools;
 
 import dev.postage.report.files.Sha256;
+import dev.postage.report.launch.TempFolder;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Copies, deletes and searches folders recursively. */
 public final class FileTree {
     private FileTree() {}
 
-    /** Copies a folder to a path that does not exist yet. */
+    /** Copies a file or folder to a path that does not exist yet. Links to files are followed. */
     public static void copy(Path from, Path to) throws IOException {
-        Files.createDirectories(to.getParent());
         try (Stream<Path> all = Files.walk(from)) {
             for (Path each : all.toList()) {
-                Files.copy(each, to.resolve(from.relativize(each).toString()));
+                copyEntry(each, to.resolve(from.relativize(each)));
             }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Copies a file, or a folder without its content. As in Git, the copy is writable, and pipes and sockets are left out. */
+    public static void copyEntry(Path from, Path to, LinkOption... options) throws IOException {
+        Files.createDirectories(Files.isDirectory(from, options) ? to : to.getParent());
+        if (Files.isRegularFile(from, options)) {
+            Files.copy(from, to).toFile().setWritable(true);
+        } else if (Files.isSymbolicLink(from) && !Files.isDirectory(from, options)) {
+            Files.copy(from, to, LinkOption.NOFOLLOW_LINKS);
         }
     }
 
     /** Deletes a folder, if there is one. */
     public static void delete(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return;
+        if (Files.isDirectory(folder)) {
+            TempFolder.removeAll(folder);
+            // fails if anything is left
+            Files.deleteIfExists(folder);
         }
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
+    }
+
+    /** A path and all below it that passes a filter, parents first. Links, and folders that cannot be read, are not entered. */
+    public static List<Path> entries(Path path, Predicate<Path> filter) {
+        List<Path> entries = new ArrayList<>(List.of(path));
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            try (Stream<Path> children = Files.list(path)) {
+                children.filter(filter).sorted().forEach(child -> entries.addAll(entries(child, filter)));
+            } catch (IOException | UncheckedIOException unreadable) {
+                // such as the volume of a database
             }
         }
+        return entries;
     }
 
     /** The name of a file or folder, with a SHA-256 digest of its content. The path need not exist. */

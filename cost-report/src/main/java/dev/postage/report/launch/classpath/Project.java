@@ -98,9 +98,15 @@ public final class Project {
     private static boolean aggregates(Path folder, Path module) {
         String path = folder.relativize(module).toString().replace('\\', '/');
         try {
-            return Pattern.compile("<(module|subproject)>\\s*(\\./)?" + Pattern.quote(path) + "[/\\s<]")
-                    .matcher(Files.readString(folder.resolve(POM), StandardCharsets.ISO_8859_1))
-                    .find();
+            String pom = Files.readString(folder.resolve(POM), StandardCharsets.ISO_8859_1);
+            // Maven 4 discovers the subprojects of a POM that lists none
+            boolean discovers = folder.equals(module.getParent())
+                    && pom.matches(
+                            "(?s)(?!.*<(module>|subproject>|modelVersion>\\s*4\\.0\\.0)).*<packaging>\\s*pom\\s*<.*");
+            return discovers
+                    || Pattern.compile("<(module|subproject)>\\s*(\\./)?" + Pattern.quote(path) + "[/\\s<]")
+                            .matcher(pom)
+                            .find();
         } catch (IOException e) {
             return false;
         }
@@ -119,7 +125,7 @@ public final class Project {
     }
 
     /** Whether a folder has the name of one that build tools fill. */
-    public static boolean isGenerated(Path folder) {
+    static boolean isGenerated(Path folder) {
         return GENERATED.contains(Folders.name(folder));
     }
 

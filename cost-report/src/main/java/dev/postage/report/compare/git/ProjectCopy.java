@@ -1,0 +1,109 @@
+package dev.postage.report.compare.git;
+
+import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * A private copy of the user's project as it is now. If no commit has the project, all of its files are {@link NewFiles}.
+ *
+ * @param root the top folder of the copy; that of the included files is the original
+ */
+public record ProjectCopy(Path root, IncludedFiles included) {
+    private static final int MAX_NAMED = 3;
+
+    /**
+     * Copies the project into a scratch folder that has no copy yet. All paths must be real ones.
+     *
+     * @param top the top folder of the build that the user's directory is in
+     * @param patterns those of {@code --include}
+     * @param notes is told what the copy lacks
+     */
+    public static ProjectCopy of(
+            Path directory, Path top, List<String> patterns, Path scratch, Cleanup cleanup, Consumer<String> notes)
+            throws LaunchException, IOException, InterruptedException {
+        Set<String> ignored = new HashSet<>();
+        Optional<WorkingCopy> repository = Optional.empty();
+        try {
+            WorkingCopy found = new WorkingCopy(directory, Files.createTempDirectory(scratch, "git"), cleanup);
+            if (found.hasCommittedFiles(top)) {
+                repository = Optional.of(found);
+            } else {
+                ignored.addAll(found.ignored(top));
+            }
+        } catch (LaunchException e) {
+            if (e.getMessage().contains(Git.SAFE_DIRECTORY)) {
+                throw e;
+            }
+            Git.top(directory).ifPresent(any -> notes.accept("copying ignored files too, because " + e.getMessage()));
+        }
+        Path name = repository.map(WorkingCopy::root).orElse(top).getFileName();
+        Path root = Files.createDirectories(scratch.resolve("checkout")).resolve(Objects.toString(name, "project"));
+        if (repository.isPresent()) {
+            // builds often ask Git for their version, so a clone suits them best
+            repository.get().include(patterns);
+            repository.get().checkOut(repository.get().snapshot(List.of(scratch), notes), root);
+            repository.get().missingFiles().ifPresent(notes);
+            return new ProjectCopy(root, repository.get().included());
+        }
+        ProjectCopy copy = new ProjectCopy(root, IncludedFiles.find(ProjectCopy::matching, directory, top, patterns));
+        copy.fill(FileTree.entries(top, path -> !path.equals(scratch) && isSource(top, path, ignored)), notes);
+        return copy;
+    }
+
+    /** As in Git, an asterisk also matches a slash, and braces have no meaning. */
+    private static List<Path> matching(Path folder, List<String> globs) {
+        List<Path> found = new ArrayList<>();
+        for (String glob : globs) {
+            if (glob.matches("([^\\[]|\\[[^]/]+])*") && glob.matches(".*[*?\\[].*")) {
+                String pattern = glob.replaceAll("[{}]", "\\\\$0").replaceAll("[*]+", "**");
+                PathMatcher matcher = folder.getFileSystem().getPathMatcher("glob:" + pattern);
+                FileTree.entries(folder, path -> true).stream()
+                        .filter(path -> matcher.matches(folder.relativize(path)))
+                        .forEach(found::add);
+            } else if (!glob.equals("..")) {
+                found.addAll(FileTree.entries(folder.resolve(glob), path -> true));
+            }
+        }
+        found.removeIf(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
+        return found;
+    }
+
+    private static boolean isSource(Path top, Path path, Set<String> ignored) {
+        String name = top.relativize(path).toString().replace(File.separatorChar, '/');
+        boolean output = Files.isDirectory(path)
+                && NewFiles.buildOutput(top, name + "/", "").isPresent();
+        return !output && !path.endsWith(".git") && !ignored.contains(name) && !ignored.contains(name + "/");
+    }
+
+    private void fill(List<Path> files, Consumer<String> notes) throws LaunchException, IOException {
+        included.copyTo(root);
+        List<String> unreadable = new ArrayList<>();
+        for (Path file : files) {
+            Path path = included.root().relativize(file);
+            if (!Files.isReadable(file) && !Files.isSymbolicLink(file)) {
+                unreadable.add(path.toString());
+            } else if (Files.notExists(root.resolve(path))) {
+                FileTree.copyEntry(file, root.resolve(path), LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+        if (!unreadable.isEmpty()) {
+            notes.accept("leaving out what cannot be read: " + PlainText.abridged(unreadable, ", ", MAX_NAMED, "path"));
+        }
+        included.brokenLinks(root).ifPresent(notes);
+    }
+}

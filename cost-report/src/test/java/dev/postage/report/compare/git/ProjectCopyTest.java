@@ -1,0 +1,150 @@
+package dev.postage.report.compare.git;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.Secrets;
+import dev.postage.report.launch.classpath.Project;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ProjectCopyTest {
+    private static final String NO_GIT = "true";
+    private static final String NO_COMMIT = "git init -q";
+    private static final String COMMITTED = "git init -q && git add pom.xml && git commit -qm a";
+    private static final String NEW_IN_REPOSITORY = "cd .. && git init -q && git commit --allow-empty -qm a";
+    private static final String IGNORED = NEW_IN_REPOSITORY + " && echo shop > .gitignore";
+
+    private final Cleanup cleanup = new Cleanup();
+    private final List<String> notes = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @TempDir
+    private Path scratch;
+
+    @BeforeEach
+    void project() throws Exception {
+        GitShell.run(folder, "mkdir shop shared && touch shop/pom.xml && echo password=made-up-Zq81 > shared/table");
+    }
+
+    @AfterEach
+    void close() {
+        cleanup.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NO_GIT, NO_COMMIT, COMMITTED, NEW_IN_REPOSITORY, IGNORED})
+    void hasTheSameFilesWithAndWithoutGit(String setup) throws Exception {
+        sh(setup);
+        sh(
+                "mkdir -p target build/a .gradle node_modules src/build src/test/resources/target && mkfifo pipe build/a/pipe"
+                        + " && touch target/A.class target/b.key build/a/b build/c .gradle/d node_modules/e src/build/F.java run"
+                        + " src/test/resources/pom.xml src/test/resources/target/g && chmod 555 run && ln -s run link");
+
+        Path root = copy("build/a", "*.key").root();
+
+        assertThat(files(root))
+                .containsExactly(
+                        "build/a/b",
+                        "link",
+                        "pom.xml",
+                        "run",
+                        "src/build/F.java",
+                        "src/test/resources/pom.xml",
+                        "src/test/resources/target/g",
+                        "target/b.key");
+        assertThat(root.resolve("run")).isExecutable().isWritable();
+        assertThat(root.resolve("link")).isSymbolicLink();
+        assertThat(notes).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NO_GIT, COMMITTED})
+    void namesALinkThatBreaksAndHidesTheSecretsBehindAnIncludedOne(String setup) throws Exception {
+        sh(setup + " && ln -s ../shared rates && ln -s ../shared keys && ln -s nowhere broken");
+        Secrets secrets = Secrets.inEnvironment(Map.of(), folder);
+
+        ProjectCopy copy = copy("keys");
+        copy.included().addTo(secrets);
+
+        assertThat(copy.root().resolve("keys/table")).isRegularFile();
+        assertThat(secrets.hideIn("refused made-up-Zq81")).isEqualTo("refused ***");
+        assertThat(notes).singleElement().asString().contains("not copied: rates.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "*.key", "[", "nothing", "../shared/table", ".."})
+    void refusesToIncludeNothingWithoutGit(String pattern) {
+        assertThatThrownBy(() -> copy(pattern)).hasMessageContaining("matches no ignored");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NO_COMMIT, COMMITTED, NEW_IN_REPOSITORY})
+    void leavesOutIgnoredFiles(String setup) throws Exception {
+        sh("echo .env > .gitignore && mkdir a && touch .env a/.env a/b && " + setup);
+
+        assertThat(files(copy().root())).containsExactly(".gitignore", "a/b", "pom.xml");
+    }
+
+    @Test
+    void readsTheRepositoryOfTheProjectsOwner() throws Exception {
+        assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
+        sh("cd ../shared && git init -q && git add . && git commit -qm a");
+        sh(
+                COMMITTED
+                        + " && git submodule add -q ../shared && echo .env > .gitignore && touch .env shared/local && chown -R 4321 .");
+
+        assertThat(files(copy("shared/local").root()))
+                .containsExactly(".gitignore", ".gitmodules", "pom.xml", "shared/local", "shared/table");
+    }
+
+    @Test
+    void refusesTheRepositoryOfAStranger() throws Exception {
+        assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
+        sh(NEW_IN_REPOSITORY + " && chown -R 4321 .git");
+        assumeTrue(sh("git status || true").contains("safe.directory"), "this Git trusts every repository");
+
+        assertThatThrownBy(this::copy).hasMessageContaining("--add safe.directory");
+    }
+
+    @Test
+    void startsAtAPomThatDiscoversItsSubprojects() throws Exception {
+        String pom = "<project><modelVersion>%s</modelVersion><packaging>pom</packaging></project>";
+        Files.writeString(folder.resolve("pom.xml"), pom.formatted("4.0.0"));
+        assertThat(Project.root(folder.resolve("shop"))).contains(folder.resolve("shop"));
+
+        Files.writeString(folder.resolve("pom.xml"), pom.formatted("4.1.0"));
+        assertThat(files(copy().root())).contains("pom.xml", "shop/pom.xml");
+    }
+
+    private ProjectCopy copy(String... included) throws Exception {
+        Path shop = folder.resolve("shop").toRealPath();
+        return ProjectCopy.of(
+                shop, Project.root(shop).orElseThrow(), List.of(included), scratch.toRealPath(), cleanup, notes::add);
+    }
+
+    private static List<String> files(Path root) {
+        return FileTree.entries(root, path -> !path.endsWith(".git")).stream()
+                .filter(path -> !Files.isDirectory(path))
+                .map(path -> root.relativize(path).toString())
+                .toList();
+    }
+
+    private String sh(String script) throws Exception {
+        return GitShell.run(folder.resolve("shop"), script);
+    }
+}
