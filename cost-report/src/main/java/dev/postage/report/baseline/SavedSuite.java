@@ -21,7 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -150,17 +152,30 @@ public record SavedSuite(
         }
     }
 
-    /** The same content under another name. */
-    public SavedSuite named(String name) {
+    /** The same content, which has no drift, under another name and with other names for its rows. */
+    public SavedSuite named(String name, UnaryOperator<String> rowNames) {
+        UnaryOperator<String> entry = key -> rowNames.apply(withoutPhase(key))
+                + key.substring(withoutPhase(key).length());
         return new SavedSuite(
-                new BaselineFile(name, true, file.scenarios()),
-                details,
+                new BaselineFile(name, true, SuiteRenamer.rekeyed(file.scenarios(), entry)),
+                SuiteRenamer.rekeyed(details, entry),
                 code,
                 drift,
                 strict,
                 format,
                 duplicates,
                 outside);
+    }
+
+    /** The name of each of its tests, by that name followed by its descriptor. */
+    public Map<String, String> testNames() {
+        return file.scenarios().keySet().stream()
+                .filter(key -> isFirst(key) && kind(key) == RowKind.TEST)
+                .collect(Collectors.toMap(SavedSuite::withoutPhase, SavedSuite::rowName));
+    }
+
+    private static String withoutPhase(String key) {
+        return key.substring(0, key.lastIndexOf(' '));
     }
 
     /** This baseline with the names that its classes, methods and tests have in a suite. */

@@ -44,7 +44,7 @@ final class SuiteRenamer {
         return new Drift(lines);
     }
 
-    private static <T> SortedMap<String, T> rekeyed(Map<String, T> values, UnaryOperator<String> newKey) {
+    static <T> SortedMap<String, T> rekeyed(Map<String, T> values, UnaryOperator<String> newKey) {
         SortedMap<String, T> all = new TreeMap<>();
         values.forEach((key, value) -> all.put(newKey.apply(key), value));
         return all;

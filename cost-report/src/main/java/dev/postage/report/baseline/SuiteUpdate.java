@@ -16,7 +16,6 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.PlatformChange;
-import dev.postage.report.runs.SourceNames;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,15 +48,7 @@ final class SuiteUpdate {
         this.renewal = renewal;
         this.entries = new TreeMap<>(earlier.file().scenarios());
         this.details = new HashMap<>(earlier.details());
-        this.methodCosts = methodCosts(suite);
-    }
-
-    /** A method includes its callees if the agent has totalled it, and a library never does. */
-    private static Map<MethodKey, Counts> methodCosts(SuiteCost suite) {
-        Map<MethodKey, Counts> totals = SuiteCost.methodTotals(suite.tests());
-        Map<MethodKey, Counts> costs = suite.methodCosts();
-        costs.replaceAll((method, own) -> totals.getOrDefault(SourceNames.stable(method), own));
-        return costs;
+        this.methodCosts = SuiteCost.methodWork(suite.tests());
     }
 
     /** To be called once. */

@@ -11,7 +11,6 @@ import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.MovedTests;
-import dev.postage.report.compare.suites.Recount;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
@@ -79,9 +78,16 @@ record TestComparison(
         checkout.steps().step("comparing the tests");
         SavedSuites before = moved.followed();
         MethodComparison methods = new MethodComparison(before.code().editsIn(suites.classes()));
-        new SuiteComparison(base.name(), before, suites, moved, options.limits(), options.strict())
-                .reports(new Recount(counter(base), counter(now), suites, moved, findings.notes()), methods)
-                .forEach(findings::put);
+        methods.add(new SuiteComparison(
+                        base.name(),
+                        before,
+                        suites,
+                        moved,
+                        methods.edits(),
+                        checkout.unchangedFileNames(base, now),
+                        options.limits(),
+                        options.strict())
+                .addTo(findings, counter(base), counter(now)));
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)
                 .forEach(findings.uncheckedModules()::addAll);

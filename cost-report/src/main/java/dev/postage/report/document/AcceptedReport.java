@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Shows the growth in a report to an {@link Acceptor}, and writes its decisions into a copy of the report. */
 public final class AcceptedReport {
     private final ReportDocument report;
-    private final List<AcceptLine> lines;
+
     private final Acceptor acceptor;
 
     /** The doubled methods that fail by themselves. One that causes a broken limit is decided with that limit. */
@@ -33,10 +33,10 @@ public final class AcceptedReport {
     /** @param lines the newest first */
     public AcceptedReport(ReportDocument report, List<AcceptLine> lines) {
         this.report = report;
-        this.lines = lines;
+
         Stream<Map<Record, Excess>> growth = Stream.concat(
                 report.measured().stream().map(AcceptedReport::growthOf),
-                report.suites().stream().map(suite -> growthOf(suite, lines)));
+                report.suites().stream().map(AcceptedReport::growthOf));
         List<Excess> ofRows = growth.flatMap(each -> each.values().stream()).toList();
         Set<String> causes =
                 ofRows.stream().flatMap(each -> each.causes().stream()).collect(Collectors.toSet());
@@ -105,7 +105,7 @@ public final class AcceptedReport {
     }
 
     private TestSuite accepted(TestSuite suite) {
-        Map<Record, Excess> growth = growthOf(suite, lines);
+        Map<Record, Excess> growth = growthOf(suite);
         List<TestSuite.Check> limits = suite.limits().stream()
                 .map(check -> waived(growth, check).map(check::withResultOf).orElse(check))
                 .toList();
@@ -143,9 +143,9 @@ public final class AcceptedReport {
     }
 
     /** The broken limits of a suite, by the {@link TestSuite.Check} or {@link LargeGrowth} that they stand for. */
-    private static Map<Record, Excess> growthOf(TestSuite suite, List<AcceptLine> lines) {
+    private static Map<Record, Excess> growthOf(TestSuite suite) {
         Map<Record, Excess> all = new LinkedHashMap<>();
-        Map<TestSuite.TestName, List<String>> causes = causes(suite, lines);
+        Map<TestSuite.TestName, List<String>> causes = causes(suite);
         for (TestSuite.Check check : suite.limits(Outcome.BROKEN)) {
             check.asLimitCheck()
                     .filter(broken -> broken.limit().needsBaseline())
@@ -169,7 +169,7 @@ public final class AcceptedReport {
         return all;
     }
 
-    private static Map<TestSuite.TestName, List<String>> causes(TestSuite suite, List<AcceptLine> lines) {
+    private static Map<TestSuite.TestName, List<String>> causes(TestSuite suite) {
         Map<TestSuite.TestName, List<String>> causes = new HashMap<>();
         BiConsumer<TestSuite.TestName, ChangedCode> add = (test, code) ->
                 causes.computeIfAbsent(test, any -> new ArrayList<>()).add(nameOf(code));
@@ -178,9 +178,6 @@ public final class AcceptedReport {
             TestSuite.TestName name =
                     new TestSuite.TestName(test.name(), test.method().descriptor());
             test.contributors().forEach(code -> add.accept(name, code));
-            if (test.causeOnlyCalls().isPresent()) {
-                causes.computeIfPresent(name, (same, names) -> Acceptor.withoutCaller(names, lines));
-            }
         }
         return causes;
     }

@@ -140,7 +140,14 @@ public record Account(ReportDocument report) {
     }
 
     private List<ChangedCode> uncheckedCode() {
-        Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
+        // only the table knows the work in other modules, and at the base
+        Set<MethodKey> partial = ChangedMethod.in(report).stream()
+                .filter(method ->
+                        ownCosts(method).anyMatch(cost -> cost.uncompared().isPresent()))
+                .map(method -> method.code().key())
+                .collect(Collectors.toSet());
+        Set<ChangedCode> checked = Set.copyOf(methods(
+                method -> method.checked() && !partial.contains(method.code().key())));
         Set<MethodKey> inScenarios = report.measured().stream()
                 .filter(measured -> measured.before().isPresent() && of(measured) != Result.NOT_CHECKED)
                 .map(Measured::causes)
@@ -152,13 +159,20 @@ public record Account(ReportDocument report) {
                 .collect(Collectors.toSet());
         Set<MethodKey> compared = ChangedMethod.in(report).stream()
                 .filter(method -> ownCosts(method)
-                        .anyMatch(cost ->
-                                cost.before().isPresent() && cost.after().calls() > 0))
+                        .anyMatch(cost -> cost.before().isPresent()
+                                && cost.uncompared().isEmpty()
+                                && cost.after().calls() > 0))
                 .map(method -> method.code().key())
                 .collect(Collectors.toSet());
-        Set<String> blamed = report.measured().stream()
-                .flatMap(measured -> measured.culprits().lines().stream())
-                .map(line -> line.className() + "#" + line.method())
+        Set<String> blamed = Stream.concat(
+                        report.measured().stream()
+                                .flatMap(measured -> measured.culprits().lines().stream())
+                                .map(line -> line.className() + "#" + line.method()),
+                        report.suites().stream()
+                                .flatMap(suite -> suite.causes().stream())
+                                .filter(cause -> cause.indirect().isEmpty()
+                                        && partial.contains(cause.code().key()))
+                                .map(cause -> cause.code().key().qualifiedName()))
                 .collect(Collectors.toSet());
         return methods(method -> !checked.contains(method.code())
                 && !compared.contains(method.code().key())

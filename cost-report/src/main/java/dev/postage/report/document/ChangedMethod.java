@@ -39,10 +39,12 @@ public record ChangedMethod(
     /**
      * Its cost in the tests or in a scenario.
      *
-     * @param before empty if only new or edited tests ran it, so that there is nothing to compare
+     * @param before empty if new or edited tests do most of its work, and the rest has not grown
      * @param moved whether it has doubled only by taking over work from the changed methods that call it
+     * @param uncompared its cost in all tests of the earlier side; present if most of its work could not be compared
      */
-    public record Compared(String in, Optional<Totals> before, Totals after, boolean moved) {
+    public record Compared(
+            String in, Optional<Totals> before, Totals after, boolean moved, Optional<Totals> uncompared) {
         /** Whether it ran on both sides. */
         public boolean ranTwice() {
             return before.filter(old -> old.calls() > 0).isPresent() && after.calls() > 0;

@@ -1,17 +1,20 @@
 package dev.postage.report.document;
 
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.EditedGrowth;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.account.MissingTests;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -55,26 +58,43 @@ public record Checked(
             Optional.empty());
 
     /** A row that was not checked. */
-    public record Row(String name, String descriptor, Unchecked reason) {}
+    public record Row(String name, String descriptor, Unchecked reason, Optional<Growth> growth) {}
+
+    /** The {@link EditedGrowth} of a row, with its mean per run in the metric of the worst limit. */
+    public record Growth(MetricId metric, Amount before, Amount now, ChangedCode code, List<Long> perCall) {
+        static Growth of(EditedGrowth growth) {
+            LimitCheck check = growth.check();
+            return new Growth(
+                    check.limit().measure().id(),
+                    check.before().orElseThrow(),
+                    check.actual(),
+                    ChangedCode.of(growth.change()),
+                    growth.perCall());
+        }
+    }
 
     /**
      * A changed method.
      *
-     * @param checked whether a checked row ran it
-     * @param measured present and true if only new or edited rows did
+     * @param checked whether checked rows did most of its work
+     * @param measured present and true if new or edited rows ran it instead
      */
     public record Method(ChangedCode code, boolean checked, Optional<Boolean> measured) {}
 
     static Checked of(JudgedSuite judged) {
         SuiteAccount account = judged.account();
         Set<MethodKey> ran = account.changed().isEmpty() ? Set.of() : account.checkedCode(judged.tests());
-        Set<MethodKey> measured = account.changed().isEmpty() ? Set.of() : account.measuredCode(judged.tests());
+        Set<MethodKey> measured = account.changed().isEmpty() ? Set.of() : account.measuredCode(judged);
         return new Checked(
                 account.isConclusive(judged.tests()),
-                account.unchecked().entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey())
+                judged.tests().stream()
+                        .filter(row ->
+                                account.unchecked().containsKey(row.cost().method()))
                         .map(row -> new Row(
-                                TestCost.nameOf(row.getKey()), row.getKey().descriptor(), row.getValue()))
+                                TestCost.nameOf(row.cost().method()),
+                                row.cost().method().descriptor(),
+                                account.unchecked().get(row.cost().method()),
+                                row.editedGrowth().map(Growth::of)))
                         .toList(),
                 account.absent(),
                 account.changed().stream()

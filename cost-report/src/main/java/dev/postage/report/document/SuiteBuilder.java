@@ -102,7 +102,7 @@ final class SuiteBuilder {
                         .filter(any ->
                                 cost.row().kind() == RowKind.TEST && cost.row().handsOver()),
                 test.contributors().stream().map(ChangedCode::of).toList(),
-                test.causeOnlyCalls() ? Optional.of(true) : Optional.empty());
+                Optional.empty());
     }
 
     private static TestSuite.Recorded oneTime(TestCost cost, TestDetails details) {

@@ -6,12 +6,14 @@ import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.platform.PlatformEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -65,6 +67,13 @@ public record JudgedSuite(
         return tests.stream()
                 .filter(test -> test.checks().stream().anyMatch(LimitCheck::breaksDefault))
                 .toList();
+    }
+
+    /** The counts of the edited tests in whose place the base's versions were judged. */
+    public Stream<TestCost> replacedRows() {
+        return IntStream.range(0, tests.size())
+                .filter(row -> !tests.get(row).cost().equals(cost.tests().get(row)))
+                .mapToObj(cost.tests()::get);
     }
 
     /** Whether there is a comparable baseline. */

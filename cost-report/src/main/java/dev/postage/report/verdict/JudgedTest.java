@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param checks the limits of the command line that match it, then the default limits
  * @param edited whether it ran test code or read test data that has changed since the baseline, even if it did not grow
  * @param contributors the changes that visibly add to its growth, if it ran several
- * @param causeOnlyCalls whether all of its cause's growth is that of a contributor
+ * @param editedGrowth present if it has grown by enough to fail, but may do other work than at the base
  */
 public record JudgedTest(
         TestCost cost,
@@ -35,7 +35,7 @@ public record JudgedTest(
         List<LimitCheck> checks,
         boolean edited,
         List<CodeChange> contributors,
-        boolean causeOnlyCalls) {
+        Optional<EditedGrowth> editedGrowth) {
 
     /** A test that is not known to have been edited. */
     public JudgedTest(
@@ -43,7 +43,7 @@ public record JudgedTest(
             Optional<SavedSuite.Entry> firstBefore,
             Optional<SavedSuite.Entry> laterBefore,
             List<LimitCheck> checks) {
-        this(cost, firstBefore, laterBefore, checks, false, List.of(), false);
+        this(cost, firstBefore, laterBefore, checks, false, List.of(), Optional.empty());
     }
 
     /** Looks the test up in the baseline, without checking anything yet. */
@@ -189,16 +189,21 @@ public record JudgedTest(
 
     /** The same test, marked as edited. */
     public JudgedTest asEdited() {
-        return new JudgedTest(cost, firstBefore, laterBefore, checks, true, contributors, causeOnlyCalls);
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, true, contributors, editedGrowth);
     }
 
     /** The same test with these contributors. */
-    public JudgedTest grownBy(List<CodeChange> changes, boolean onlyCalls) {
-        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes, onlyCalls);
+    public JudgedTest grownBy(List<CodeChange> changes) {
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes, editedGrowth);
+    }
+
+    /** The same test with this {@link #editedGrowth}. */
+    public JudgedTest with(EditedGrowth growth) {
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, contributors, Optional.of(growth));
     }
 
     public JudgedTest with(List<LimitCheck> others) {
-        return new JudgedTest(cost, firstBefore, laterBefore, others, edited, contributors, causeOnlyCalls);
+        return new JudgedTest(cost, firstBefore, laterBefore, others, edited, contributors, editedGrowth);
     }
 
     /** The metrics whose growth is limited but which the test's entry in the baseline did not measure. */

@@ -3,12 +3,15 @@ package dev.postage.report.verdict;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the check of a suite covered.
@@ -52,24 +55,36 @@ public record SuiteAccount(
                 && unchecked.getOrDefault(row.cost().method(), Unchecked.WAIVED) == Unchecked.WAIVED;
     }
 
-    /** The methods that ran in those of these rows that were compared with the baseline and checked. */
+    /**
+     * The methods that did at least half of their work in those of these rows that were compared and checked. For a new
+     * method, any such row will do.
+     */
     public Set<MethodKey> checkedCode(List<JudgedTest> rows) {
-        return SuiteCost.methodCosts(rows.stream()
-                        .filter(row -> row.runsBefore() > 0
-                                && !unchecked.containsKey(row.cost().method()))
-                        .map(JudgedTest::cost)
-                        .toList())
-                .keySet();
+        Map<Boolean, List<TestCost>> byResult = rows.stream()
+                .collect(Collectors.partitioningBy(
+                        row -> row.runsBefore() > 0
+                                && !unchecked.containsKey(row.cost().method()),
+                        Collectors.mapping(JudgedTest::cost, Collectors.toList())));
+        Map<MethodKey, Counts> checked = SuiteCost.methodWork(byResult.get(true));
+        Map<MethodKey, Counts> rest = SuiteCost.methodWork(byResult.get(false));
+        changed.stream()
+                .filter(change -> change.kind() == CodeChange.Kind.ADDED)
+                .forEach(change -> rest.remove(change.key()));
+        checked.entrySet()
+                .removeIf(each -> each.getValue().instructions()
+                        < rest.getOrDefault(each.getKey(), Counts.ZERO).instructions());
+        return checked.keySet();
     }
 
     /**
-     * The methods that ran in those of these rows that have nothing to be compared with, since they are new or edited.
+     * The methods that ran in those rows of its suite that have nothing to be compared with, since they are new or edited.
      */
-    public Set<MethodKey> measuredCode(List<JudgedTest> rows) {
+    public Set<MethodKey> measuredCode(JudgedSuite suite) {
         Set<Unchecked> reasons = EnumSet.of(Unchecked.NEW, Unchecked.EDITED, Unchecked.OTHER_DATA);
-        return SuiteCost.methodCosts(rows.stream()
-                        .map(JudgedTest::cost)
-                        .filter(row -> reasons.contains(unchecked.get(row.method())))
+        return SuiteCost.methodCosts(Stream.concat(
+                                suite.replacedRows(),
+                                suite.cost().tests().stream()
+                                        .filter(row -> reasons.contains(unchecked.get(row.method()))))
                         .toList())
                 .keySet();
     }

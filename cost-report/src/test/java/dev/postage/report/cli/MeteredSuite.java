@@ -6,8 +6,6 @@ import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
-import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.measure.suite.SuiteReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +44,7 @@ final class MeteredSuite {
     static final class Row {
         final long instructions;
         private final List<InclusiveCost> methods = new ArrayList<>();
+        private Edit edit = Edit.NONE;
         private long oneTime;
         private long arrayBytes;
         private long inTestCode = 1;
@@ -66,6 +65,11 @@ final class MeteredSuite {
             return this;
         }
 
+        Row edited() {
+            edit = Edit.SAME_CALLS;
+            return this;
+        }
+
         Row loading(long oneTimeInstructions) {
             oneTime = oneTimeInstructions;
             return this;
@@ -74,13 +78,6 @@ final class MeteredSuite {
         Row looping(long ownInstructions) {
             inTestCode = ownInstructions;
             return this;
-        }
-
-        long costOf(String method) {
-            return methods.stream()
-                    .filter(cost -> cost.method().name().equals(method))
-                    .mapToLong(InclusiveCost::instructions)
-                    .sum();
         }
     }
 
@@ -119,10 +116,6 @@ final class MeteredSuite {
         return "a.counts";
     }
 
-    SuiteCost read(Path folder) throws IOException {
-        return SuiteReader.read(folder, List.of(write(folder)));
-    }
-
     private static CodeCounts.Point details(Row row, int testUnit) {
         List<CodeCounts.Use> uses = new ArrayList<>();
         row.methods.forEach(
@@ -149,7 +142,7 @@ final class MeteredSuite {
     private byte[] testClass() {
         ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.visit(Opcodes.V17, 0, "CartTest", null, "java/lang/Object", null);
-        tests.keySet().forEach(name -> declare(type, name, 1, Edit.NONE));
+        tests.forEach((name, row) -> declare(type, name, 1, row.edit));
         return type.toByteArray();
     }
 

@@ -86,6 +86,33 @@ final class ReadMeasuredTest extends ReadCommandFixture {
     }
 
     @Test
+    void aCallerLeadsOnlyIfItCallsMoreOften() throws IOException {
+        save(suite().test("a", calling(0, 1_000).runs(1, 1, 500)));
+        MeteredSuite now = edited(Edit.NEW_CALL).edit(1, Edit.SAME_CALLS);
+
+        assertThat(check(3, now.test("a", calling(0, 51_009).runs(1, 1, 50_500))))
+                .contains("Cart.m1(Cart.java:2) has changed");
+        assertThat(check(3, now.test("a", calling(0, 51_009).runs(1, 101, 50_500))))
+                .contains("Cart.m0(Cart.java:1) has changed");
+    }
+
+    @Test
+    void anEditedTestThatGrowsGetsANoticeAndASliverChecksNothing() throws IOException {
+        save(suite().test("a", calling(0, 5_000)).test("b", calling(0, 100)));
+
+        assertThat(check(
+                                0,
+                                edited(Edit.NEW_CALL)
+                                        .test("a", calling(0, 40_000).edited())
+                                        .test("b", calling(0, 84)))
+                        .replaceAll("\\s+", " "))
+                .contains(
+                        "CartTest.a was edited and costs more (instructions 6,000 -> 41,000)",
+                        "Cart.m0(Cart.java:1), with 2,550 -> 40,000 instructions per call",
+                        "NOT CHECKED, because the tests that do most of its work");
+    }
+
+    @Test
     void aLargerArrayGetsANotice() throws IOException {
         save(suite().test("a", new Row(900).allocating(1_000).runs(0, 1, 500)));
 

@@ -27,7 +27,8 @@ final class ChangedMethodTest {
                 "tests",
                 Optional.of(new Totals(100, 10_000, 70, 1)),
                 new Totals(100, instructions, objects, statements),
-                false);
+                false,
+                Optional.empty());
 
         assertThat(cost.hasGrown()).as(story).isEqualTo(grown);
     }

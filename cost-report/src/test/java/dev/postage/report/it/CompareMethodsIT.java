@@ -122,7 +122,8 @@ final class CompareMethodsIT {
                         "tests",
                         Optional.of(new Totals(calls, before, 0, 0)),
                         new Totals(calls, after, 0, 0),
-                        name.equals("inner")));
+                        name.equals("inner"),
+                        Optional.empty()));
     }
 
     @Test

@@ -70,7 +70,7 @@ public record Adjustments(
     }
 
     String differences() {
-        return "Postage builds a copy without the files that Git ignores (see --include)"
+        return "Postage builds a copy without build output and the files that Git ignores (see --include)"
                 + (counted ? ", and runs the tests with its agent" : "")
                 + (withoutJacoco ? ", without JaCoCo" : "")
                 + (forked ? ", in a forked JVM" : "")

@@ -9,6 +9,7 @@ import dev.postage.report.launch.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,8 @@ public final class Build {
     private Optional<Path> folder = Optional.empty();
     private Extent extent = new Extent(/* whole= */ false, /* plain= */ false);
     private boolean first = true;
+    private Duration longestRun = Duration.ZERO;
+    private Optional<Duration> mixedTimeLimit = Optional.empty();
 
     /** Writes the files of the current commit to the checkout's folder, which does not exist then. */
     public interface Sources {
@@ -128,6 +131,16 @@ public final class Build {
         return run(tests, step, new SourceLengths(Map.of()));
     }
 
+    /** Runs the tests of a {@link MixedCopy}. One may wait for something that the new code never does, so time is limited. */
+    BuildResult runMixed(TestSelection tests, String step) throws LaunchException, IOException, InterruptedException {
+        mixedTimeLimit = Optional.of(longestRun.multipliedBy(3).plusMinutes(1));
+        try {
+            return runAgain(tests, step);
+        } finally {
+            mixedTimeLimit = Optional.empty();
+        }
+    }
+
     /**
      * Keeps the greater extent, and its result, if more modules build with it. It starts from a new checkout, because a
      * plugin that has failed may take its own leftovers for finished work.
@@ -170,7 +183,9 @@ public final class Build {
         ExternalTool.Result output;
         try (BuildWatcher watcher = new BuildWatcher(exchange, steps, step)) {
             watcher.start();
+            long startNs = System.nanoTime();
             output = tool.run(words, exchange);
+            longestRun = Duration.ofNanos(Math.max(longestRun.toNanos(), System.nanoTime() - startNs));
         }
         BuildExchange.Facts facts = exchange.facts();
         if (facts.has("outside")) {
@@ -196,6 +211,7 @@ public final class Build {
         exchange.set("scenarios", scenarios && tests.modules().isEmpty());
         exchange.set("whole", extent.whole());
         exchange.set("plain", extent.plain());
+        exchange.set("mixed", mixedTimeLimit.map(Duration::toSeconds).stream().toList());
         exchange.set("checkout", List.of(checkout));
         if (tests.agent().isPresent()) {
             tests.agent().get().writeTo(exchange);

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  *   <li>{@code scenarios}: set if scenarios and cost tests are wanted
  *   <li>{@code whole}: set to build all modules, and with Maven to package them
  *   <li>{@code plain}: set to run every plugin and task, and the tool's JVM with the user's options alone
+ *   <li>{@code mixed}: for a {@link MixedCopy}, which must not be compiled, the time limit of its tests in seconds
  *   <li>{@code checkout}: the folder outside which the build must not compile
  *   <li>{@code newest-java}: the {@link TestJdks}, each as a module's folder, a version and an executable
  *   <li>{@code class-path-goal}: a Maven goal that resolves a module's class path

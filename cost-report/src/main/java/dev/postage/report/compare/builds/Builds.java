@@ -24,6 +24,14 @@ public interface Builds {
      */
     List<BuiltModule> build(Commit commit) throws LaunchException, IOException, InterruptedException;
 
+    /**
+     * Makes a built copy of one commit that has the compiled tests and the test data of another. It is never compiled
+     * again, so the caller may edit its class files.
+     *
+     * @throws LaunchException if the other commit has to be compiled, and does not build
+     */
+    Commit withTestsOf(Commit other, Commit commit) throws LaunchException, IOException, InterruptedException;
+
     /** An error that goes on to say how the run differed from the user's build, and where its log is. */
     LaunchException failure(String reason, BuildResult result);
 }

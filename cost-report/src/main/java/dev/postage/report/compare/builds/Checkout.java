@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +33,7 @@ public final class Checkout implements Builds {
     private final Steps steps;
     private final Map<Commit, BuildResult> builds = new HashMap<>();
     private final List<Commit> commits = new ArrayList<>();
+    private final Set<Commit> mixed = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
     private Optional<Commit> current = Optional.empty();
 
@@ -62,6 +65,14 @@ public final class Checkout implements Builds {
         return repository.changedFiles(base.hash(), now.hash()).stream()
                 .map(file -> file.substring(file.lastIndexOf('/') + 1))
                 .toList();
+    }
+
+    /** The names of the files of {@code now} that no changed file has. */
+    public Set<String> unchangedFileNames(Commit base, Commit now) throws LaunchException, InterruptedException {
+        Set<String> names = new HashSet<>();
+        repository.files(now.hash()).forEach(file -> names.add(file.substring(file.lastIndexOf('/') + 1)));
+        changedFileNames(base, now).forEach(names::remove);
+        return names;
     }
 
     /** The folders with changed code that the build of {@code now} leaves out, such as an included build's. */
@@ -99,7 +110,7 @@ public final class Checkout implements Builds {
         steps.step(first ? "building " + commit.name() : testing);
         BuildResult result = first
                 ? build.runFirst(tests, testing, () -> repository.checkOut(commit.hash(), root))
-                : build.runAgain(tests, testing);
+                : mixed.contains(commit) ? build.runMixed(tests, testing) : build.runAgain(tests, testing);
         builds.putIfAbsent(commit, result);
         if (tests.agent().isPresent()) {
             steps.step("reading the counts of " + commit.name());
@@ -123,6 +134,27 @@ public final class Checkout implements Builds {
                         && (!failures.containsKey(module.name())
                                 || failures.get(module.name()).inTests()))
                 .toList();
+    }
+
+    @Override
+    public Commit withTestsOf(Commit other, Commit commit) throws LaunchException, IOException, InterruptedException {
+        Set<Path> tests = new HashSet<>();
+        for (Commit side : List.of(other, commit)) {
+            build(side);
+            for (BuiltModule module : builds.get(side).modules()) {
+                tests.addAll(module.folders().ownedByTests());
+            }
+        }
+        Commit mix = new Commit(other.name() + " on the code of " + commit.name(), commit.hash());
+        commits.add(mix);
+        mixed.add(mix);
+        builds.put(mix, builds.get(commit));
+        new MixedCopy(tests.stream()
+                        .filter(folder -> folder.startsWith(root))
+                        .map(root::relativize)
+                        .toList())
+                .make(root, aside(other), aside(mix));
+        return mix;
     }
 
     /** Builds a commit as {@link #build} does, and reads the main code of all its modules, by their names. */

@@ -67,7 +67,11 @@ final class CountedJvm {
         }
         parameters.set("forkedProcessExitTimeoutInSeconds", EXIT_TIMEOUT_SECONDS);
         String timeout = parameters.get("forkedProcessTimeoutInSeconds");
-        if (timeout.matches("\\d{1,6}")) {
+        if (Exchange.isSet("mixed")) {
+            parameters.set(
+                    "forkedProcessTimeoutInSeconds",
+                    Integer.parseInt(Exchange.setting("mixed").get(0)));
+        } else if (timeout.matches("\\d{1,6}")) {
             parameters.set("forkedProcessTimeoutInSeconds", Integer.parseInt(timeout) * TIMEOUT_FACTOR);
         }
     }

@@ -119,6 +119,14 @@ public final class WorkingCopy {
         return CHANGE.matcher(changes).results().map(change -> change.group(1)).toList();
     }
 
+    /** The paths of a commit's files, without those in submodules. */
+    public List<String> files(String commit) throws LaunchException, InterruptedException {
+        return List.of(store(repository)
+                .git()
+                .required("ls-tree", "-r", "-z", "--name-only", "--full-tree", commit)
+                .split("\0", 0));
+    }
+
     /** How a commit or snapshot relates to the branches. */
     public History history(String commit) throws LaunchException, InterruptedException {
         return new History(store(repository), commit);

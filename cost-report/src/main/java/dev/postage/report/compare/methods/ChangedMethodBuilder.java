@@ -93,13 +93,23 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
         MethodWorkload work = rule.work();
         return new ChangedMethod.Compared(
                 work.name(),
-                Optional.of(ChangedMethod.Totals.of(work.before(key))).filter(any -> work.compares(key)),
+                showsComparison(work, key) ? Optional.of(ChangedMethod.Totals.of(work.before(key))) : Optional.empty(),
                 ChangedMethod.Totals.of(present(work, key)),
-                rule.isMoved(key));
+                rule.isMoved(key),
+                work.missesMostOf(key)
+                        ? Optional.of(ChangedMethod.Totals.of(work.allBefore().get(key)))
+                        : Optional.empty());
+    }
+
+    /** A small part of a method's work can show that it has grown, but not that it is cheaper or the same. */
+    private static boolean showsComparison(MethodWorkload work, MethodKey key) {
+        Counts growth = work.growth(key);
+        return work.compares(key)
+                && (!work.missesMostOf(key) || growth.instructions() > 0 || growth.extra("sql.statements") > 0);
     }
 
     private static MethodCost present(MethodWorkload work, MethodKey key) {
-        return work.compares(key) ? work.after(key) : work.all().getOrDefault(key, MethodCost.NONE);
+        return showsComparison(work, key) ? work.after(key) : work.all().getOrDefault(key, MethodCost.NONE);
     }
 
     private ChangedMethod.Line line(int number, Map<SourceSite, Counts> sites) {

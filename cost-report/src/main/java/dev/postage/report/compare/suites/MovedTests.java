@@ -38,6 +38,7 @@ public final class MovedTests {
                 before.troubles(),
                 followed(before.failing()),
                 followed(before.unfinished()),
+                followed(before.ran()),
                 followed(before.skipped()),
                 followed(before.missing()),
                 before.code(),

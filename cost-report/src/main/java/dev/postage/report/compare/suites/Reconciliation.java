@@ -57,7 +57,7 @@ final class Reconciliation {
         this.rows = suite.tests().stream()
                 .filter(row -> row.row().kind() == RowKind.TEST)
                 .collect(Collectors.groupingBy(row -> Key.of(row.method())));
-        this.reported = Stream.concat(outcomes.passed().stream(), outcomes.failures().keySet().stream())
+        this.reported = outcomes.ran()
                 .filter(test -> test.module().equals(module))
                 .collect(Collectors.groupingBy(Key::of, LinkedHashMap::new, Collectors.toList()));
     }

@@ -40,8 +40,8 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
                     Stream.of(InclusiveCost.ARRAY_BYTES, InclusiveCost.DEFERRED), MethodCost.OPERATIONS.stream())
             .toList();
 
-    /** An entry starts with the method's index, its instructions, its objects and its entries. */
-    private static final int FIRST_EVENT = 4;
+    /** An entry starts with the method's index, its instructions, its objects, its entries and its own instructions. */
+    private static final int FIRST_EVENT = 5;
 
     static SavedMethodCosts of(Map<String, SuiteCost> suites) {
         List<MethodKey> methods = new ArrayList<>();
@@ -58,6 +58,7 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
     }
 
     private static String text(TestCost row, ToIntFunction<InclusiveCost> index) {
+        Map<MethodKey, Counts> own = SuiteCost.methodCosts(List.of(row));
         StringBuilder text = new StringBuilder().append(row.allRuns().runs());
         Stream.concat(row.inclusive().stream(), libraries(row))
                 .filter(cost -> SourceSite.in(cost.method().descriptor()).isEmpty())
@@ -66,6 +67,12 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
                     text.append(',').append(cost.instructions());
                     text.append(',').append(cost.blocks());
                     text.append(',').append(cost.entries());
+                    MethodName method = cost.method();
+                    text.append(',')
+                            .append(own.getOrDefault(
+                                            new MethodKey(method.className(), method.name(), method.descriptor()),
+                                            Counts.ZERO)
+                                    .instructions());
                     // most events are zero
                     for (int event = 0; event < EVENTS.size() && !cost.events().isEmpty(); event++) {
                         text.append(',').append(cost.events().getOrDefault(EVENTS.get(event), 0L));
@@ -94,7 +101,8 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
     private static MethodCost parse(String entry) {
         long[] numbers =
                 Stream.of(entry.split(",", 0)).mapToLong(Long::parseLong).toArray();
-        SortedMap<String, Long> extra = new TreeMap<>(Map.of(MethodCost.ENTRIES, numbers[3]));
+        SortedMap<String, Long> extra =
+                new TreeMap<>(Map.of(MethodCost.ENTRIES, numbers[3], BaseCommit.OWN_INSTRUCTIONS, numbers[4]));
         for (int event = 0; FIRST_EVENT + event < numbers.length; event++) {
             extra.put(EVENTS.get(event), numbers[FIRST_EVENT + event]);
         }
@@ -106,11 +114,10 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
     }
 
     /** The rows of a module, as {@link BaseCommit#rows} has them. */
-    Map<String, LongFunction<Map<MethodKey, Counts>>> rowsOf(String module, Edits edits) {
+    Map<String, LongFunction<Map<MethodKey, Counts>>> rowsOf(Map<String, String> module, Edits edits) {
         Map<MethodKey, MethodKey> successors = edits.successors(Set.copyOf(methods));
         Map<String, LongFunction<Map<MethodKey, Counts>>> costs = new HashMap<>();
-        rows.getOrDefault(module, Map.of())
-                .forEach((row, text) -> costs.put(row, runs -> costsIn(text, runs, successors)));
+        module.forEach((row, text) -> costs.put(row, runs -> costsIn(text, runs, successors)));
         return costs;
     }
 
@@ -120,29 +127,30 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
         Map<MethodKey, Counts> costs = new HashMap<>();
         for (String entry : words.subList(1, words.size())) {
             MethodKey method = methodOf(entry);
+            MethodCost cost = parse(entry);
+            Counts own = new Counts(
+                    0,
+                    0,
+                    0,
+                    cost.total().filter(BaseCommit.OWN_INSTRUCTIONS::equals).extra());
             costs.merge(
                     successors.getOrDefault(method, method),
-                    parse(entry).basis().map(total -> Math.round(factor * total)),
+                    cost.basis().plus(own).map(total -> Math.round(factor * total)),
                     Counts::plus);
         }
         return costs;
     }
 
-    /** Adds up the edited methods on both sides, given the verdict on each module of the later one. */
-    MethodWorkload comparedWith(Map<String, JudgedSuite> verdicts, Edits edits) {
-        MethodWorkload sums =
-                new MethodWorkload(MethodWorkload.TESTS, new HashMap<>(), new HashMap<>(), new HashMap<>());
+    /** Adds up the edited methods on both sides, given the verdict on each module of the later one, and its base. */
+    MethodWorkload comparedWith(Map<String, JudgedSuite> verdicts, Map<String, ModuleBase> bases, Edits edits) {
+        MethodWorkload sums = new MethodWorkload(
+                MethodWorkload.TESTS, new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>());
         Map<MethodKey, MethodKey> successors = edits.successors(Set.copyOf(methods));
         Set<MethodKey> ranEdited = new HashSet<>();
         verdicts.forEach((module, suite) -> suite.tests().forEach(row -> {
             Optional<List<String>> entries =
-                    suite.account().doesSameWork(row) ? entries(module, row.cost()) : Optional.empty();
-            for (String entry : entries.orElse(List.of())) {
-                MethodKey old = methodOf(entry);
-                if (successors.containsKey(old)) {
-                    sums.before().merge(successors.get(old), parse(entry), MethodCost::plus);
-                }
-            }
+                    suite.account().doesSameWork(row) ? entries(bases.get(module), row.cost()) : Optional.empty();
+            add(entries.orElse(List.of()), successors, sums.before());
             for (InclusiveCost cost : row.cost().inclusive()) {
                 MethodKey key = MethodCost.keyOf(cost);
                 if (edits.methods().containsKey(key)) {
@@ -157,8 +165,28 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
         // the costs of an unchanged anonymous class say nothing about an edited one with the same key
         sums.before().keySet().removeIf(key -> sums.after().containsKey(key) && !ranEdited.contains(key));
         sums.after().keySet().retainAll(ranEdited);
+        Set<MethodKey> judged = Set.copyOf(sums.all().keySet());
+        verdicts.values().stream()
+                .flatMap(JudgedSuite::replacedRows)
+                .forEach(row -> row.costsOf(key -> edits.methods().containsKey(key) && !judged.contains(key))
+                        .forEach((key, cost) -> sums.all().merge(key, cost, MethodCost::plus)));
+        bases.values().stream()
+                .map(ModuleBase::module)
+                .distinct()
+                .flatMap(module -> rows.getOrDefault(module, Map.of()).values().stream())
+                .map(text -> List.of(text.split(" ", 0)))
+                .forEach(words -> add(words.subList(1, words.size()), successors, sums.allBefore()));
         dropUnmeasured(sums, verdicts.values());
         return sums;
+    }
+
+    private void add(List<String> entries, Map<MethodKey, MethodKey> successors, Map<MethodKey, MethodCost> sums) {
+        for (String entry : entries) {
+            MethodKey old = methodOf(entry);
+            if (successors.containsKey(old)) {
+                sums.merge(successors.get(old), parse(entry), MethodCost::plus);
+            }
+        }
     }
 
     /** A method that ran without a meter, as one that is too large does, must not seem to cost nothing. */
@@ -172,11 +200,9 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
         }
     }
 
-    /** Empty unless the row ran as often at this commit. In a new module, it may have come from any other. */
-    private Optional<List<String>> entries(String module, TestCost row) {
-        return (rows.containsKey(module) ? Stream.of(rows.get(module)) : rows.values().stream())
-                .flatMap(ofModule -> Stream.ofNullable(ofModule.get(BaseCommit.nameOf(row))))
-                .findFirst()
+    /** Empty unless the row ran as often at this commit.  */
+    private static Optional<List<String>> entries(ModuleBase base, TestCost row) {
+        return Optional.ofNullable(base.methodCosts().get(BaseCommit.nameOf(row)))
                 .map(text -> List.of(text.split(" ", 0)))
                 .filter(words -> Long.parseLong(words.get(0)) == row.allRuns().runs())
                 .map(words -> words.subList(1, words.size()));

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param troubles the modules that should have a baseline, but do not
  * @param failing the tests that fail without the agent too
  * @param unfinished the tests that were counted only up to a failure
+ * @param ran the tests that passed or failed
  * @param missing the tests that passed, but have no counts
  * @param notes what Postage changed about the build
  */
@@ -26,6 +27,7 @@ public record SavedSuites(
         Map<String, Trouble> troubles,
         List<ReportedTest> failing,
         List<ReportedTest> unfinished,
+        List<ReportedTest> ran,
         List<ReportedTest> skipped,
         List<ReportedTest> missing,
         BuiltCode code,
@@ -49,6 +51,7 @@ public record SavedSuites(
                 troubles,
                 counted.failing(),
                 counted.unfinished(),
+                counted.outcomes().ran().toList(),
                 List.copyOf(counted.outcomes().skipped()),
                 counted.missing(),
                 BuiltCode.of(counted.classes()),
@@ -72,6 +75,7 @@ public record SavedSuites(
                 troubles,
                 reached.apply(failing),
                 reached.apply(unfinished),
+                reached.apply(ran),
                 reached.apply(skipped),
                 reached.apply(missing),
                 new BuiltCode(built),

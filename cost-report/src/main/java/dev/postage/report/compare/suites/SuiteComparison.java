@@ -1,74 +1,115 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.baseline.Baselines;
-import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.compare.methods.MethodComparison;
+import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.Edits;
-import dev.postage.report.cost.code.Renames;
+import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Report;
-import dev.postage.report.verdict.ScopedLimit;
 import dev.postage.report.verdict.account.MissingTests;
 import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.Rerun;
+import dev.postage.report.verdict.suite.SameTestVerdict;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Compares the ordinary tests of two commits, module by module.
  *
  * @param base the name of the earlier commit
+ * @param unchangedFiles the names of the files that are the same at both commits
  * @param limits the limits as the user wrote them; each applies in the modules that have a matching test
  * @param strict whether small growth fails too
  */
 public record SuiteComparison(
-        String base, SavedSuites before, CountedSuites now, MovedTests moved, List<String> limits, boolean strict) {
+        String base,
+        SavedSuites before,
+        CountedSuites now,
+        MovedTests moved,
+        Edits edits,
+        Set<String> unchangedFiles,
+        List<String> limits,
+        boolean strict) {
+
+    private static final int MAX_NAMED = 3;
 
     /**
-     * One report for each module with tests, and one for each test or module that has begun to fail.
+     * Adds one report for each module with tests, and one for each test or module that has begun to fail.
      *
-     * @param recount counts the tests that are about to fail again
-     * @param methods receives what the changed methods cost
-     *  @throws LimitException if a limit cannot apply to tests
+     * @param earlier runs the tests of the base again, as {@code later} does those of the working tree
+     * @return what the changed methods cost
+     * @throws LimitException if a limit cannot apply to tests
      */
-    public Map<String, ReportDocument> reports(Recount recount, MethodComparison methods)
+    public MethodWorkload addTo(Findings findings, SuiteCounter earlier, SuiteCounter later)
             throws IOException, LimitException, InterruptedException {
-        Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
-        for (String module : now.suites().keySet()) {
-            verdicts.put(module, judge(module, Rerun.NONE, methods.edits()));
+        List<Recount.Case> first = new ArrayList<>();
+        for (Map.Entry<String, SuiteCost> suite : now.suites().entrySet()) {
+            ModuleJudge judge = judgeOf(
+                    suite.getKey(),
+                    suite.getValue(),
+                    suite.getValue().code().files().testsFrom(unchangedFiles));
+            first.add(new Recount.Case(suite.getKey(), judge, judge.judge(Rerun.NONE), row -> true));
         }
-        for (Map.Entry<String, Rerun> rerun : recount.suspectsOf(verdicts).entrySet()) {
-            JudgedSuite first = verdicts.get(rerun.getKey());
-            if (!first.suspects().stream().allMatch(rerun.getValue()::confirms)) {
-                verdicts.put(rerun.getKey(), judge(rerun.getKey(), rerun.getValue(), methods.edits()));
-            }
-        }
-        Map<String, ReportDocument> reports = new LinkedHashMap<>();
-        addChangedMethods(verdicts, methods.edits());
-        methods.add(before.methodCosts().comparedWith(verdicts, methods.edits()));
-        verdicts.forEach((module, verdict) -> reports.put(label(module), report(module, verdict, methods.edits())));
-        reports.putAll(newFailures());
-        return reports;
+        Map<String, JudgedSuite> verdicts =
+                settle(first, new Recount(earlier, later, before, now, findings.notes()), findings);
+        addChangedMethods(verdicts);
+        verdicts.forEach((module, verdict) -> findings.put(label(module), report(module, verdict)));
+        newFailures().forEach(findings::put);
+        Map<String, ModuleBase> bases = first.stream()
+                .collect(Collectors.toMap(
+                        Recount.Case::module, each -> each.judge().base()));
+        return before.methodCosts().comparedWith(verdicts, bases, edits);
     }
 
-    private ReportDocument report(String module, JudgedSuite verdict, Edits edits) {
+    /** An edited test is decided by its version at the base, and any other suspect by counting it again. */
+    private Map<String, JudgedSuite> settle(List<Recount.Case> first, Recount recount, Findings findings)
+            throws IOException, LimitException, InterruptedException {
+        Map<String, SameTestVerdict> trials = new SameTestTrial(this, recount, findings.background()).run(first);
+        Map<String, JudgedSuite> verdicts = recount.settle(first.stream()
+                .map(each -> trials.containsKey(each.module())
+                        ? new Recount.Case(
+                                each.module(),
+                                each.judge(),
+                                each.verdict(),
+                                Predicate.not(trials.get(each.module()).decided()::contains))
+                        : each)
+                .toList());
+        trials.forEach((module, trial) -> verdicts.put(module, trial.applyTo(verdicts.get(module))));
+        List<String> decided = trials.values().stream()
+                .flatMap(trial -> trial.decided().stream())
+                .map(TestCost::nameOf)
+                .map(ShortNames::withoutPackage)
+                .sorted()
+                .toList();
+        if (!decided.isEmpty()) {
+            boolean fails = trials.keySet().stream()
+                    .anyMatch(module -> !verdicts.get(module).suspects().isEmpty());
+            (fails ? findings.notes() : findings.background())
+                    .add("Tests were edited, so their version at " + base + " was counted on both sides: "
+                            + PlainText.abridged(decided, "; ", MAX_NAMED, "test") + ".");
+        }
+        return verdicts;
+    }
+
+    private ReportDocument report(String module, JudgedSuite verdict) {
         List<ReportedTest> missing = Stream.concat(now.missing().stream(), before.missing().stream())
                 .filter(test -> test.module().equals(module))
                 .toList();
@@ -86,12 +127,14 @@ public record SuiteComparison(
     }
 
     /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */
-    private void addChangedMethods(Map<String, JudgedSuite> verdicts, Edits edits) {
+    private void addChangedMethods(Map<String, JudgedSuite> verdicts) {
         List<CodeChange> changed =
                 SuiteBooks.withoutStartup(edits.changes(), now.suites().values());
         String first = verdicts.keySet().iterator().next();
         verdicts.replaceAll((module, judged) -> {
-            Set<MethodKey> checked = judged.account().checkedCode(judged.tests());
+            Set<MethodKey> checked = changed.isEmpty() || module.equals(first)
+                    ? Set.of()
+                    : judged.account().withChanged(changed).checkedCode(judged.tests());
             return judged.with(judged.account()
                     .withChanged(changed.stream()
                             .filter(change -> module.equals(first) || checked.contains(change.key()))
@@ -123,41 +166,30 @@ public record SuiteComparison(
         return reports;
     }
 
-    private JudgedSuite judge(String module, Rerun rerun, Edits edits) throws IOException, LimitException {
-        SuiteCost suite = now.suites().get(module);
-        Optional<SavedSuite> saved = Optional.ofNullable(before.baselines().get(module));
-        Optional<SavedSuite> renamed =
-                saved.map(it -> it.named(Baselines.isName(base) ? base : "base").renamedFor(suite));
+    /** @param sameSource as in {@link BaseCommit} */
+    ModuleJudge judgeOf(String module, SuiteCost suite, Set<String> sameSource) {
+        String origin = moved.origin(module);
+        ModuleBase earlier = before.baselines().containsKey(module)
+                ? ModuleBase.of(
+                        origin,
+                        Baselines.isName(base) ? base : "base",
+                        before.baselines().get(module),
+                        before.methodCosts().rows().getOrDefault(origin, Map.of()),
+                        suite)
+                : ModuleBase.none(origin);
         Predicate<MethodKey> then = among(before.unfinished(), module);
         BaseCommit commit = new BaseCommit(
                 base,
-                before.methodCosts().rowsOf(moved.origin(module), edits),
+                before.methodCosts().rowsOf(earlier.methodCosts(), edits),
                 then,
                 then.or(among(now.unfinished(), module))
-                        .or(row -> before.troubles().containsKey(module)));
-        if (!saved.map(it -> it.details().keySet())
-                .equals(renamed.map(it -> it.details().keySet()))) {
-            commit = commit.renamed(new Renames(saved.orElseThrow().code(), suite.code())::ofRow);
-        }
-        return SuiteGate.judge(suite, renamed, commit, rerun, limitsOf(suite, saved.isPresent()), strict);
+                        .or(row -> before.troubles().containsKey(module)),
+                edits.methods(),
+                sameSource);
+        return new ModuleJudge(suite, earlier, commit, limits, strict);
     }
 
     private static Predicate<MethodKey> among(List<ReportedTest> tests, String module) {
         return row -> tests.stream().anyMatch(test -> test.isRunOf(module, row));
-    }
-
-    private List<String> limitsOf(SuiteCost suite, boolean hasBaseline) throws LimitException {
-        List<String> applicable = new ArrayList<>();
-        for (String limit : limits) {
-            ScopedLimit scoped = ScopedLimit.parse(limit);
-            if (matches(scoped, suite) && (hasBaseline || !scoped.limit().needsBaseline())) {
-                applicable.add(limit);
-            }
-        }
-        return applicable;
-    }
-
-    private static boolean matches(ScopedLimit limit, SuiteCost suite) {
-        return !suite.tests().stream().allMatch(test -> limit.fitsNone(test.names()));
     }
 }

@@ -54,8 +54,7 @@ public record TestOutcomes(
 
     /** Explains that a module has no counts; empty if that is because no test ran in it. */
     Optional<String> whyUncounted(String module) {
-        return Stream.concat(passed.stream(), failures.keySet().stream())
-                .filter(test -> test.module().equals(module))
+        return ran().filter(test -> test.module().equals(module))
                 .findFirst()
                 .map(test -> passed.contains(test)
                         ? "has tests that ran but were not counted, such as " + test.className()
@@ -71,11 +70,14 @@ public record TestOutcomes(
                         && failures.keySet().stream().noneMatch(test::isInClassOf));
     }
 
+    /** The tests that passed or failed. */
+    Stream<ReportedTest> ran() {
+        return Stream.concat(passed.stream(), failures.keySet().stream());
+    }
+
     /** Whether the class of a test of another run took part in this one. */
     boolean hasClassOf(ReportedTest test) {
-        return Stream.of(passed, skipped, failures.keySet())
-                .flatMap(Set::stream)
-                .anyMatch(test::isInClassOf);
+        return Stream.concat(ran(), skipped.stream()).anyMatch(test::isInClassOf);
     }
 
     /** The failed tests whose message speaks of a timeout. */

@@ -44,9 +44,11 @@ record ClassNames(Map<String, String> replacements) {
 
     /** Also replaces the strings that hold nothing but a class's full name. */
     CompiledClass in(CompiledClass type) {
-        if (replacements.isEmpty()) {
-            return type;
-        }
+        return replacements.isEmpty() ? type : type.replacedBy(parse(type, ClassReader.SKIP_FRAMES));
+    }
+
+    /** The same as a copy that the caller may change, read with these options of {@link ClassReader}. */
+    ClassNode parse(CompiledClass type, int options) {
         ClassNode renamed = new ClassNode();
         new ClassReader(type.bytes()) {
             @Override
@@ -54,7 +56,7 @@ record ClassNames(Map<String, String> replacements) {
                 String text = super.readUTF8(offset, buffer);
                 return text == null ? null : inConstant(text);
             }
-        }.accept(renamed, ClassReader.SKIP_FRAMES);
+        }.accept(renamed, options);
         // ASM reads these without readUTF8
         renamed.methods.stream()
                 .filter(method -> method.signature != null)
@@ -62,7 +64,7 @@ record ClassNames(Map<String, String> replacements) {
         renamed.innerClasses.stream()
                 .filter(inner -> inner.outerName != null && inner.name.startsWith(inner.outerName + "$"))
                 .forEach(inner -> inner.innerName = inner.name.substring(inner.outerName.length() + 1));
-        return type.replacedBy(renamed);
+        return renamed;
     }
 
     private String inConstant(String text) {

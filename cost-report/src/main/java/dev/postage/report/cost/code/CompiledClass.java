@@ -1,8 +1,10 @@
 package dev.postage.report.cost.code;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -46,6 +48,18 @@ public final class CompiledClass {
     /** Whether the file has exactly this content. */
     public boolean hasContent(byte[] content) {
         return Arrays.equals(bytes, content);
+    }
+
+    String sourceFile() {
+        return methods.get(0).sourceFile();
+    }
+
+    /** Javac inlines only constants, and names their class. Other compilers inline code too, and may leave no trace. */
+    Predicate<CompiledClass> mayBeInlinedIn() {
+        boolean hasConstants = parse().fields.stream().anyMatch(field -> field.value != null);
+        return user -> user.sourceFile().endsWith(".java")
+                ? hasConstants && new String(user.bytes, StandardCharsets.UTF_8).contains(name().replace('.', '/'))
+                : hasConstants || !sourceFile().endsWith(".java");
     }
 
     byte[] bytes() {

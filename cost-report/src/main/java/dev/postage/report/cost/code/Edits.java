@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The {@link ChangedMethods} between two builds, as their authors see them: with their lambdas and changed lines. */
 public final class Edits {
@@ -69,7 +71,55 @@ public final class Edits {
                 .forEach(method -> predecessor(
                                 method, byName.getOrDefault(method.key().qualifiedName(), List.of()))
                         .ifPresent(old -> successors.putIfAbsent(old, method.key())));
+        earlier.stream()
+                .filter(old -> !successors.containsKey(old))
+                .sorted()
+                .forEach(old -> replacement(renames.of(old))
+                        .filter(key -> !successors.containsValue(key))
+                        .ifPresent(key -> successors.put(old, key)));
         return successors;
+    }
+
+    /**
+     * What a method whose name is gone has become, if it was edited too: the only new method with its descriptor and
+     * its name, or else with its descriptor and its class.
+     */
+    Optional<MethodKey> replacement(MethodKey old) {
+        boolean gone = RenamedMethods.isChosen(old.name())
+                && !SourceNames.isAnonymous(old.className())
+                && had(old)
+                && declaredIn(old.className()).noneMatch(each -> each.name().equals(old.name()));
+        if (!gone) {
+            return Optional.empty();
+        }
+        return Stream.<Function<MethodKey, String>>of(MethodKey::name, MethodKey::className)
+                .map(part -> methods.values().stream()
+                        .filter(method -> method.change().kind() == CodeChange.Kind.ADDED)
+                        .map(EditedMethod::key)
+                        .filter(key -> RenamedMethods.isChosen(key.name())
+                                && key.descriptor().equals(old.descriptor())
+                                && part.apply(key).equals(part.apply(old)))
+                        .toList())
+                .filter(found -> found.size() == 1)
+                .map(found -> found.get(0))
+                .findFirst();
+    }
+
+    /** The methods that one of today's classes declares. */
+    Stream<MethodKey> declaredIn(String className) {
+        return Stream.ofNullable(classes.get(className))
+                .flatMap(type -> type.methods().stream())
+                .map(MethodCode::key);
+    }
+
+    /** Whether the earlier side had a method of this name in a class, which goes by today's name. */
+    boolean had(MethodKey method) {
+        return saved.getOrDefault(method.className(), List.of()).stream()
+                .anyMatch(each -> each.name().equals(method.name()));
+    }
+
+    Renames renames() {
+        return renames;
     }
 
     /** The same overload, or else the only one that is gone, as after a change of parameters. */

@@ -4,6 +4,7 @@ import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,28 @@ public record ProjectFiles(
                 .filter(type -> new String(type.bytes(), StandardCharsets.UTF_8).contains(fileName))
                 .map(CompiledClass::name)
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * The test classes that can differ from the base's only because of the main code or the compiler. Their source is
+     * unchanged, and nothing of an edited test class can have been inlined into them.
+     *
+     * @param unchangedFiles names without folders
+     */
+    public Set<String> testsFrom(Set<String> unchangedFiles) {
+        Map<Boolean, List<CompiledClass>> tests = byName().values().stream()
+                .filter(CompiledClass::ofTests)
+                .collect(Collectors.partitioningBy(
+                        type -> unchangedFiles.contains(type.sourceFile()), Collectors.toCollection(ArrayList::new)));
+        List<CompiledClass> edited = tests.get(false);
+        for (int i = 0; i < edited.size(); i++) {
+            List<CompiledClass> users = tests.get(true).stream()
+                    .filter(edited.get(i).mayBeInlinedIn())
+                    .toList();
+            tests.get(true).removeAll(users);
+            edited.addAll(users);
+        }
+        return tests.get(true).stream().map(CompiledClass::name).collect(Collectors.toSet());
     }
 
     /** The stable key of the method in whose source each of these stands: that around a lambda, or else itself. */

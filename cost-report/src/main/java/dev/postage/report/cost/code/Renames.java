@@ -60,6 +60,11 @@ public final class Renames {
         return row;
     }
 
+    /** Replaces the baseline's names of classes with today's. */
+    ClassNames newNames() {
+        return newNames;
+    }
+
     /** Today's name of one of the baseline's methods. */
     MethodKey of(MethodKey old) {
         return isEmpty()

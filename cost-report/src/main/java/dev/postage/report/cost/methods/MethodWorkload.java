@@ -10,14 +10,35 @@ import java.util.Map;
  * @param before on the earlier side, in the work that both sides did
  * @param after on the later side, in that same work
  * @param all on the later side, including new and edited tests
+ * @param allBefore on the earlier side, including the tests that are edited or gone
  */
 public record MethodWorkload(
         String name,
         Map<MethodKey, MethodCost> before,
         Map<MethodKey, MethodCost> after,
-        Map<MethodKey, MethodCost> all) {
+        Map<MethodKey, MethodCost> all,
+        Map<MethodKey, MethodCost> allBefore) {
     /** The name of the ordinary tests, with the requests that they make. */
     public static final String TESTS = "tests";
+
+    /** A workload that is either compared whole or not at all. */
+    public MethodWorkload(
+            String name,
+            Map<MethodKey, MethodCost> before,
+            Map<MethodKey, MethodCost> after,
+            Map<MethodKey, MethodCost> all) {
+        this(name, before, after, all, Map.of());
+    }
+
+    /** Whether a method ran on both sides, and either did most of its work outside the work that both did. */
+    public boolean missesMostOf(MethodKey method) {
+        return allBefore.containsKey(method)
+                && all.containsKey(method)
+                && (2 * before(method).total().instructions()
+                                < allBefore.get(method).total().instructions()
+                        || 2 * after(method).total().instructions()
+                                < all.get(method).total().instructions());
+    }
 
     public MethodCost before(MethodKey method) {
         return before.getOrDefault(method, MethodCost.NONE);

@@ -11,6 +11,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,14 @@ public record SuiteCost(
                 .forEach(costs -> totals.merge(
                         MethodCost.keyOf(costs.get(0)), MethodCost.sum(costs).basis(), Counts::plus));
         return totals;
+    }
+
+    /** Like {@link #methodCosts(List)}, but a method includes its callees if the agent has totalled it. */
+    public static Map<MethodKey, Counts> methodWork(List<TestCost> rows) {
+        Map<MethodKey, Counts> totals = methodTotals(rows);
+        Map<MethodKey, Counts> costs = methodCosts(rows);
+        costs.replaceAll((method, own) -> totals.getOrDefault(SourceNames.stable(method), own));
+        return costs;
     }
 
     /** Whether any row is a test. */

@@ -81,6 +81,11 @@ public record TestCost(
         return row.className().isEmpty() ? row.name() : row.className() + "." + row.name();
     }
 
+    /** The name of a row, or of its factory if it is a dynamic test. */
+    public static String withoutDynamicName(String row) {
+        return row.replaceFirst("(?s) -- .*", "");
+    }
+
     /** The lowest value of each metric in any run, whichever came first. The mean stands in for it if it is unknown. */
     public Counts cheapest() {
         RunCosts all = allRuns();
@@ -107,6 +112,11 @@ public record TestCost(
                 later.map(runs -> runs.without(row.laterHandedOver())),
                 details,
                 row);
+    }
+
+    /** The same costs under the names of another row. */
+    public TestCost namedLike(TestCost other) {
+        return new TestCost(other.method, other.jvmName, thrown, first, later, details, row, ownThread);
     }
 
     /** The same row without its later runs. */

@@ -3,6 +3,7 @@ package dev.postage.report.document.section;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.Checked;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Cell;
@@ -13,15 +14,22 @@ import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
+import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.account.MissingTests;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says what a report has not checked. Rows that are new, failing or waived have notes in {@code SuiteWarnings}. */
 final class AccountNotes {
@@ -38,6 +46,7 @@ final class AccountNotes {
                         .anyMatch(suite -> !suite.checked().notChecked().isEmpty())) {
             notes.add("NOTHING WAS CHECKED, because every test is " + reasons(report) + ".");
         }
+        notes.addAll(editedGrowth(report));
         List<String> missing = missingTests(report);
         if (!missing.isEmpty()) {
             notes.add("Passed, but NOT CHECKED, because counts are missing on one side or both: "
@@ -55,6 +64,37 @@ final class AccountNotes {
         return notes;
     }
 
+    /** One notice for each of the few changes whose edited tests grew most. */
+    private static List<String> editedGrowth(ReportDocument report) {
+        Map<ChangedCode, List<Checked.Row>> byChange = report.suites().stream()
+                .flatMap(suite -> suite.checked().notChecked().stream())
+                .filter(row -> row.growth().isPresent())
+                .sorted(Comparator.comparing(
+                        row -> row.growth().orElseThrow(),
+                        Comparator.comparingInt((Checked.Growth growth) -> Severity.rank(growth.metric()))
+                                .thenComparing(growth -> Severity.factor(growth.now(), Optional.of(growth.before()))
+                                        .negate())))
+                .collect(Collectors.groupingBy(
+                        row -> row.growth().orElseThrow().code(), LinkedHashMap::new, Collectors.toList()));
+        return byChange.values().stream()
+                .limit(MAX_NAMED)
+                .map(AccountNotes::notice)
+                .toList();
+    }
+
+    private static String notice(List<Checked.Row> rows) {
+        Checked.Row worst = rows.get(0);
+        Checked.Growth growth = worst.growth().orElseThrow();
+        String perCall =
+                growth.perCall().stream().map(Numbers::whole).distinct().collect(Collectors.joining(" -> "));
+        return "Notice: " + ShortNames.withoutPackage(worst.name())
+                + (worst.reason() == Unchecked.WAIVED ? " has an edited test" : " was edited") + " and costs more ("
+                + MetricWords.change(growth.metric(), growth.before(), growth.now()) + ")"
+                + (rows.size() > 1 ? ", like " + PlainText.counted(rows.size() - 1, "other") : "")
+                + ". The cause is that edit or " + ShortNames.withoutPackage(CauseFormatter.name(growth.code()))
+                + (perCall.isEmpty() ? "." : ", with " + perCall + " instructions per call.");
+    }
+
     /** Changed code that only ran on other threads has a note of its own. */
     private static Optional<String> unmeasured(ReportDocument report) {
         Set<String> onOtherThreads = report.suites().stream()
@@ -69,9 +109,14 @@ final class AccountNotes {
         if (methods.isEmpty()) {
             return Optional.empty();
         }
-        Set<ChangedCode> ran = ChangedMethod.in(report).stream()
-                .filter(method -> !method.costs().isEmpty())
-                .map(ChangedMethod::code)
+        Set<ChangedCode> ran = Stream.concat(
+                        ChangedMethod.in(report).stream()
+                                .filter(method -> !method.costs().isEmpty())
+                                .map(ChangedMethod::code),
+                        report.suites().stream()
+                                .flatMap(suite -> suite.checked().changedMethods().stream())
+                                .filter(method -> method.measured().isPresent())
+                                .map(Checked.Method::code))
                 .collect(Collectors.toSet());
         List<String> names = methods.stream()
                 .map(CauseFormatter::name)
@@ -79,7 +124,7 @@ final class AccountNotes {
                 .toList();
         String it = methods.size() == 1 ? "it" : "them";
         String reason = ran.containsAll(methods)
-                ? "the tests that ran " + it + " cannot be compared"
+                ? "the tests that do most of " + (methods.size() == 1 ? "its" : "their") + " work cannot be compared"
                 : "no checked test measured " + it;
         return Optional.of("Changed, but NOT CHECKED, because " + reason + ": "
                 + PlainText.abridged(names, "; ", MAX_NAMED, "method") + ".");

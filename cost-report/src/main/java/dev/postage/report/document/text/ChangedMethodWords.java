@@ -42,7 +42,8 @@ public record ChangedMethodWords(ChangedMethod method) {
     /** The change of its total instructions, such as {@code 6.7 times} or {@code -23 %}. */
     public String change(ChangedMethod.Compared cost) {
         if (!cost.ranTwice()) {
-            return cost.before().isEmpty() && !method.wasAdded()
+            return cost.before().isEmpty()
+                            && (!method.wasAdded() || cost.uncompared().isPresent())
                     ? "not compared"
                     : cost.after().calls() == 0 ? "unused" : "new";
         }
@@ -58,7 +59,7 @@ public record ChangedMethodWords(ChangedMethod method) {
 
     /** A number on both sides, such as {@code 3 -> 33}; only once if it is the same, or if one side made no call. */
     public static String bothSides(ChangedMethod.Compared cost, Function<ChangedMethod.Totals, String> number) {
-        return Stream.concat(cost.before().stream(), Stream.of(cost.after()))
+        return Stream.concat(cost.before().or(cost::uncompared).stream(), Stream.of(cost.after()))
                 .filter(side -> side.calls() > 0)
                 .map(number)
                 .distinct()

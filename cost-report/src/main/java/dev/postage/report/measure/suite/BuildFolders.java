@@ -152,6 +152,18 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
         return sources;
     }
 
+    /** The folders that hold nothing but its tests: their classes, sources and data. */
+    public List<Path> ownedByTests() throws IOException {
+        Path main = module.resolve("src/main");
+        Stream<Path> data =
+                dataFolders(TestData.topFolders(classes(true))).stream().map(File::toPath);
+        return Stream.of(testFolders().stream(), Stream.of(module.resolve("src/test")), data)
+                .flatMap(some -> some)
+                .filter(folder -> !folder.startsWith(main) && !main.startsWith(folder))
+                .filter(folder -> layout.main().stream().noneMatch(classes -> classes.startsWith(folder)))
+                .toList();
+    }
+
     private Set<Path> testFolders() {
         return Stream.of(layout.tests(), layout.testResources(), List.of(module.resolve("src/test/resources")))
                 .flatMap(List::stream)

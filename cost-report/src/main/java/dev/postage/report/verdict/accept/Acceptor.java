@@ -65,16 +65,6 @@ public final class Acceptor {
                         RelatedCauses.groups(causes, grouped).forEach(group -> decide(group, line, grouped)));
     }
 
-    /**
-     * The causes to accept if the first of them only calls the others. If lines name them, the caller needs none.
-     */
-    public static List<String> withoutCaller(List<String> causes, List<AcceptLine> lines) {
-        List<String> named = causes.stream()
-                .filter(cause -> lines.stream().anyMatch(line -> line.names(cause)))
-                .toList();
-        return named.isEmpty() || named.contains(causes.get(0)) ? causes : causes.subList(1, causes.size());
-    }
-
     /** The decision on each cause of this growth. */
     public List<Acceptance> acceptances(Collection<Excess> some) {
         return some.stream().flatMap(this::causes).distinct().map(byCause::get).toList();

@@ -9,11 +9,9 @@ import java.util.List;
  * @param measured whether it was seen to grow by enough in that row; otherwise it is only the likeliest change
  * @param contributors the other changes that add to the growth, the largest first
  * @param others the remaining changes that may have a part in it
- * @param onlyCalls whether all of the cause's growth is that of a contributor which it calls
  */
-record Attribution(
-        CodeChange cause, boolean measured, List<CodeChange> contributors, List<CodeChange> others, boolean onlyCalls) {
+record Attribution(CodeChange cause, boolean measured, List<CodeChange> contributors, List<CodeChange> others) {
     Attribution asPossible() {
-        return new Attribution(cause, false, List.of(), others, false);
+        return new Attribution(cause, false, List.of(), others);
     }
 }

@@ -1,14 +1,14 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /**
  * What a comparison of two commits knows about the earlier one, beyond what a saved baseline holds.
@@ -17,13 +17,19 @@ import java.util.function.UnaryOperator;
  *     each method and library had in them, under today's {@linkplain #keyOf keys}
  * @param unfinishedThen whether a row was counted only up to a failure at that commit
  * @param unfinished whether the counts of a row are incomplete at either commit
+ * @param edits the edited methods of the main code, by their keys
+ * @param sameSource the test classes that are not edited, even if they are compiled differently
  */
 public record BaseCommit(
         String name,
         Map<String, LongFunction<Map<MethodKey, Counts>>> rows,
         Predicate<MethodKey> unfinishedThen,
-        Predicate<MethodKey> unfinished)
+        Predicate<MethodKey> unfinished,
+        Map<MethodKey, EditedMethod> edits,
+        Set<String> sameSource)
         implements Base {
+    /** The label of a method's instructions without its callees, in {@link #rows}. */
+    public static final String OWN_INSTRUCTIONS = "own";
 
     /** The name of a row in {@link #rows}. */
     public static String nameOf(TestCost row) {
@@ -33,13 +39,6 @@ public record BaseCommit(
     /** The key of a library, which is the same for all its versions. */
     public static MethodKey keyOf(MethodKey library) {
         return new MethodKey(library.className(), library.name(), "");
-    }
-
-    /** The same commit with other names for its rows. */
-    public BaseCommit renamed(UnaryOperator<String> newName) {
-        Map<String, LongFunction<Map<MethodKey, Counts>>> renamed = new HashMap<>();
-        rows.forEach((row, costs) -> renamed.put(newName.apply(row), costs));
-        return new BaseCommit(name, renamed, unfinishedThen, unfinished);
     }
 
     Optional<Map<MethodKey, Counts>> costsIn(TestCost row) {

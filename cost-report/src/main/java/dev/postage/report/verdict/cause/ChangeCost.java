@@ -14,8 +14,19 @@ import dev.postage.report.runs.NoiseThresholds;
  * @param growth how much more that is than at the base, as far as is known
  * @param mostGrowth the most that it can be; larger only against a saved baseline
  * @param entriesBefore how often the row called it at the base
+ * @param before its cost and entries at the base; in a saved baseline, those of the whole suite
+ * @param callFactor how many times as often it is entered as at the base; infinite if it was not
+ * @param asksForMore whether its edit can have given a library more to do
  */
-record ChangeCost(CodeChange change, MethodCost now, Counts growth, Counts mostGrowth, long entriesBefore) {
+record ChangeCost(
+        CodeChange change,
+        MethodCost now,
+        Counts growth,
+        Counts mostGrowth,
+        long entriesBefore,
+        Counts before,
+        double callFactor,
+        boolean asksForMore) {
     /** What a library asks of the JDK is not measured, so its own growth stands for this many times as much. */
     private static final int LIBRARY_FACTOR = 5;
 
@@ -24,8 +35,13 @@ record ChangeCost(CodeChange change, MethodCost now, Counts growth, Counts mostG
         return Math.max(0, metric.of(growth)) * (isLibrary() ? LIBRARY_FACTOR : 1.0);
     }
 
+    /** The part of that growth which remains if it is called no more often than at the base. */
+    double addedAtSameCalls(MetricId metric) {
+        return Math.max(0, added(metric) - metric.of(now.total()) * (1 - 1 / Math.max(1, callFactor)));
+    }
+
     ChangeCost atMost() {
-        return new ChangeCost(change, now, mostGrowth, mostGrowth, entriesBefore);
+        return new ChangeCost(change, now, mostGrowth, mostGrowth, entriesBefore, before, callFactor, asksForMore);
     }
 
     boolean isLibrary() {
@@ -48,10 +64,10 @@ record ChangeCost(CodeChange change, MethodCost now, Counts growth, Counts mostG
 
     /** Whether the row ran it before, and each call now costs more. */
     boolean costsMorePerCall(MetricId metric) {
-        double before = (double) metric.of(now.total()) - metric.of(growth);
+        double earlier = (double) metric.of(now.total()) - metric.of(growth);
         return entriesBefore > 0
                 && metric.of(now.total()) * (double) entriesBefore
-                        > before * entries() * (1 + NoiseThresholds.JITTER_PERCENT / 100.0);
+                        > earlier * entries() * (1 + NoiseThresholds.JITTER_PERCENT / 100.0);
     }
 
     long entries() {

@@ -1,6 +1,7 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
@@ -48,16 +49,40 @@ final class ChangeCosts {
                             ? new MethodCost(now.get(key).basis(), now.get(key).sites())
                             : MethodCost.NONE;
             if (measured.total().instructions() > 0) {
-                costs.add(before.map(all -> exact(change, measured, all.getOrDefault(key, Counts.ZERO)))
+                costs.add(before.map(all -> exact(change, measured, all.getOrDefault(key, Counts.ZERO), key, cost))
                         .orElseGet(() -> totals.estimate(change, key, measured, row)));
             }
         });
         return costs;
     }
 
-    private static ChangeCost exact(CodeChange change, MethodCost now, Counts before) {
+    private ChangeCost exact(CodeChange change, MethodCost now, Counts before, MethodKey key, TestCost row) {
         Counts growth = now.total().minus(before);
-        return new ChangeCost(change, now, growth, growth, before.extra(MethodCost.ENTRIES));
+        long own = changes.reach().of(row).get(change).instructions();
+        boolean loopsLonger = change.key().equals(key)
+                && 2 * own >= 3 * before.extra(BaseCommit.OWN_INSTRUCTIONS)
+                && now.sites().values().stream().anyMatch(site -> site.extra(MethodCost.ENTRIES) > now.calls());
+        boolean costlyCall = change.callsMore() && 10 * onChangedLines(key, now) >= growth.instructions();
+        return new ChangeCost(
+                change,
+                now,
+                growth,
+                growth,
+                before.extra(MethodCost.ENTRIES),
+                before,
+                MethodTotals.callFactor(before, now.total()),
+                loopsLonger || costlyCall);
+    }
+
+    /** The instructions of a method, without those of its calls on unchanged lines. */
+    private long onChangedLines(MethodKey method, MethodCost cost) {
+        EditedMethod edited = ((BaseCommit) base).edits().get(method);
+        return cost.total().instructions()
+                - cost.sites().entrySet().stream()
+                        .filter(site -> edited != null
+                                && !edited.changedLines().contains(site.getKey().line()))
+                        .mapToLong(site -> site.getValue().instructions())
+                        .sum();
     }
 
     /** A method and its lambdas have one cost, so the edit with a new call stands for them all. */

@@ -26,6 +26,9 @@ final class GrowthShares {
 
     private final double allowed;
 
+    /** Of all its runs. */
+    private final long rowInstructions;
+
     /** The largest growth first. */
     private final List<ChangeCost> all;
 
@@ -38,6 +41,7 @@ final class GrowthShares {
         this.metric = check.limit().measure().id();
         this.growth = row.totalGrowth(check);
         this.allowed = OwnGrowth.allowedGrowth(check) * row.runs();
+        this.rowInstructions = row.test().cost().ownInAllRuns().instructions();
         this.all = costs.stream()
                 .sorted(Comparator.comparingDouble(cost -> -added(cost)))
                 .toList();
@@ -57,11 +61,7 @@ final class GrowthShares {
                 .flatMap(shares -> shares
                         .cause()
                         .map(cause -> new Attribution(
-                                cause,
-                                true,
-                                contributors(row, costs, cause, unmeasured),
-                                shares.without(cause),
-                                of(row, costs).allMatch(each -> each.onlyCalls(cause))))
+                                cause, true, contributors(row, costs, cause, unmeasured), shares.without(cause)))
                         .stream())
                 .findFirst();
     }
@@ -89,17 +89,47 @@ final class GrowthShares {
 
     private Optional<CodeChange> cause() {
         return leader(false)
+                .map(this::source)
                 .or(() -> leader(true))
                 .map(leader -> libraryBelow(leader).orElse(leader).change());
     }
 
-    private boolean onlyCalls(CodeChange cause) {
+    /** Follows the growth from a caller to the changed method below it that adds most of it. */
+    private ChangeCost source(ChangeCost caller) {
         return grown.stream()
-                .filter(caller -> caller.change().equals(cause))
-                .allMatch(caller -> grown.stream()
-                        .anyMatch(callee -> callee.isWithin(caller)
-                                && contributes(callee)
-                                && added(caller) - added(callee) < NOTABLE * growth));
+                .max(Comparator.comparingDouble(callee -> inherited(caller, callee)))
+                .filter(callee -> inherited(caller, callee) > ownGrowth(caller))
+                .map(this::source)
+                .orElse(caller);
+    }
+
+    /** What a method adds by itself, or by calling others more often. */
+    private double ownGrowth(ChangeCost caller) {
+        double direct = grown.stream()
+                .filter(callee -> caller.now().spentIn(callee.change().key()) > 0)
+                .mapToDouble(callee -> inherited(caller, callee))
+                .sum();
+        double largest = grown.stream()
+                .mapToDouble(callee -> inherited(caller, callee))
+                .max()
+                .orElse(0);
+        return Math.max(0, added(caller) - Math.max(direct, largest));
+    }
+
+    /**
+     * The growth that a method has only because another one costs more per call. Only direct calls are recorded, but two
+     * methods must also overlap if together they cost more than their row, or if both have all of its growth.
+     */
+    private double inherited(ChangeCost caller, ChangeCost callee) {
+        if (caller.isLibrary() || callee.isLibrary() || caller.instructions() <= callee.instructions()) {
+            return 0;
+        }
+        boolean sameGrowth =
+                Stream.of(caller, callee).allMatch(cost -> Math.abs(added(cost) - growth) < NOTABLE * growth);
+        double overlap = (double) Math.max(
+                caller.now().spentIn(callee.change().key()),
+                caller.instructions() + callee.instructions() - rowInstructions);
+        return callee.addedAtSameCalls(metric) * (sameGrowth ? 1 : Math.min(1, overlap / callee.instructions()));
     }
 
     private List<CodeChange> without(CodeChange cause) {
@@ -130,9 +160,9 @@ final class GrowthShares {
                 .or(() -> some.stream().findFirst());
     }
 
-    /** The changed library that accounts for all the growth of a method which calls nothing new. */
+    /** The changed library that accounts for all the growth of a method which asks no more of it. */
     private Optional<ChangeCost> libraryBelow(ChangeCost caller) {
-        if (caller.isLibrary() || caller.change().callsMore()) {
+        if (caller.isLibrary() || caller.asksForMore()) {
             return Optional.empty();
         }
         return grown.stream()
@@ -143,6 +173,7 @@ final class GrowthShares {
     /** A method that is merely called more often has its growth from its caller. */
     private boolean contributes(ChangeCost cost) {
         return added(cost) >= NOTABLE * growth
+                && ownGrowth(cost) >= NOTABLE * growth
                 && (cost.costsMorePerCall(metric) || (cost.entriesBefore() == 0 && outer.contains(cost)))
                 && libraryBelow(cost).isEmpty();
     }

@@ -7,13 +7,17 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.verdict.EditedGrowth;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Waiver;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,8 +35,9 @@ import java.util.stream.Stream;
 public final class MeasuredRules implements CauseFinder {
     /** The rules in the order in which they are tried. The manual's table is generated from them. */
     enum Rule {
-        OTHER_WORK("A test that was edited, has other data, or failed at the base is not checked. An edited test still "
-                + "counts if it ran changed code and is a hundred times as expensive."),
+        OTHER_WORK("A test that failed at the base is not checked. If a test was edited or has other data, "
+                + "[its version at the base decides](#edited-tests). If that cannot run, its growth gets a notice, "
+                + "but an edited test fails if it ran changed code and is a hundred times as expensive."),
         OTHER_REQUESTS("An endpoint, listener or job that got other requests is not checked, unless even its cheapest "
                 + "request is over the limit. `compare` also checks more SQL or HTTP calls in changed code, by running "
                 + "the tests that both commits have."),
@@ -105,6 +110,37 @@ public final class MeasuredRules implements CauseFinder {
                 List.of());
     }
 
+    /** Empty unless the row does other work than at the base, and a change outside the tests can explain its growth too. */
+    public Optional<EditedGrowth> editedGrowth(OwnGrowth row) {
+        boolean otherWork = row.isRequest() ? requests.hasEditedClients(row) : changes.isEdited(row);
+        if (row.grown().isEmpty()
+                || !otherWork
+                || changes.isRepaired(row)
+                || row.test().cost().isFailing()) {
+            return Optional.empty();
+        }
+        LimitCheck worst = Severity.ranked(row.grown()).get(0);
+        List<ChangeCost> inRow = costs.in(row);
+        return GrowthShares.attribute(row, inRow, Optional.empty())
+                .map(Attribution::cause)
+                .or(() -> changes.suspectsOf(row, true).stream().findFirst())
+                .map(cause -> new EditedGrowth(
+                        worst,
+                        cause,
+                        inRow.stream()
+                                .filter(cost -> cost.change().equals(cause) && !cost.isLibrary())
+                                .findFirst()
+                                .map(cost -> perCall(cost.before(), cost.now().total()))
+                                .orElse(List.of())));
+    }
+
+    private static List<Long> perCall(Counts... totals) {
+        return Stream.of(totals)
+                .filter(total -> total.extra(MethodCost.ENTRIES) > 0)
+                .map(total -> total.instructions() / total.extra(MethodCost.ENTRIES))
+                .toList();
+    }
+
     /** Waives the row's default limits, or else adds it to its cause. */
     private JudgedTest judge(Case measured, CauseList causes) {
         Decision decision = Stream.of(Rule.values())
@@ -115,9 +151,8 @@ public final class MeasuredRules implements CauseFinder {
         if (decision.waiver().isPresent()) {
             return row.waived(decision.waiver().get(), base instanceof BaseCommit commit ? commit.name() : "");
         }
-        JudgedTest grown = decision.cause()
-                .map(cause -> row.grownBy(cause.contributors(), cause.onlyCalls()))
-                .orElse(row);
+        JudgedTest grown =
+                decision.cause().map(cause -> row.grownBy(cause.contributors())).orElse(row);
         decision.cause().ifPresent(cause -> causes.add(grown, cause, measured.costs()));
         return grown;
     }
@@ -145,8 +180,7 @@ public final class MeasuredRules implements CauseFinder {
                         false,
                         GrowthShares.contributors(
                                 measured.row(), measured.costs(), cause, changes.unmeasuredIn(measured.row())),
-                        suspects.subList(1, suspects.size()),
-                        /* onlyCalls= */ false)));
+                        suspects.subList(1, suspects.size()))));
     }
 
     private Optional<Decision> apply(Rule rule, Case measured) {

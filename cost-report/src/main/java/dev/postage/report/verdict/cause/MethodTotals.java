@@ -40,7 +40,8 @@ final class MethodTotals {
     ChangeCost estimate(CodeChange change, MethodKey key, MethodCost now, OwnGrowth row) {
         Counts cost = now.total();
         if (change.kind() == CodeChange.Kind.ADDED && saved(key).isEmpty()) {
-            return new ChangeCost(change, now, cost, cost, 0);
+            return new ChangeCost(
+                    change, now, cost, cost, 0, Counts.ZERO, Double.POSITIVE_INFINITY, change.callsMore());
         }
         Counts least = cost.filter(label -> !label.equals(MethodCost.ENTRIES)).minus(row.totalBefore());
         Optional<Counts> moved = change.kind() == CodeChange.Kind.LIBRARY
@@ -54,12 +55,19 @@ final class MethodTotals {
                         .orElse(cost)
                         .combine(cost, Math::min)
                         .combine(least, Math::max),
-                cost.extra(MethodCost.ENTRIES));
+                cost.extra(MethodCost.ENTRIES),
+                saved(key).orElse(Counts.ZERO),
+                callFactor(saved(key).orElse(Counts.ZERO), now(key)),
+                change.callsMore());
     }
 
     private static Counts atCalls(Counts before, Counts now) {
-        double factor = (double) now.extra(MethodCost.ENTRIES) / before.extra(MethodCost.ENTRIES);
-        return before.map(total -> Math.round(factor * total));
+        return before.map(total -> Math.round(callFactor(before, now) * total));
+    }
+
+    static double callFactor(Counts before, Counts now) {
+        long calls = before.extra(MethodCost.ENTRIES);
+        return calls == 0 ? Double.POSITIVE_INFINITY : (double) now.extra(MethodCost.ENTRIES) / calls;
     }
 
     /**

@@ -10,12 +10,14 @@ import java.util.stream.Stream;
 public final class RequestMix {
     private final boolean anyTestEdited;
     private final boolean anyClientEdited;
+    private final List<JudgedTest> edited;
 
     public RequestMix(SuiteChanges changes, List<JudgedTest> rows) {
         List<JudgedTest> newOrEdited = rows.stream()
                 .filter(test -> test.cost().row().kind() == RowKind.TEST)
                 .filter(test -> !test.comparesOwnCost() || changes.isEdited(OwnGrowth.of(test)))
                 .toList();
+        this.edited = newOrEdited.stream().filter(test -> test.runsBefore() > 0).toList();
         this.anyTestEdited = !newOrEdited.isEmpty();
         this.anyClientEdited = newOrEdited.stream().anyMatch(RequestMix::mayBeClient);
     }
@@ -32,6 +34,11 @@ public final class RequestMix {
     /** Whether no test that could send its requests is new or edited. */
     public boolean hasSameClients(OwnGrowth row) {
         return !(row.test().cost().row().nested() ? anyTestEdited : anyClientEdited);
+    }
+
+    /** Whether a test that could send its requests has another version at the base. */
+    boolean hasEditedClients(OwnGrowth row) {
+        return edited.stream().anyMatch(test -> row.test().cost().row().nested() || mayBeClient(test));
     }
 
     private static boolean mayBeClient(JudgedTest test) {

@@ -32,11 +32,11 @@ public final class SuiteChanges {
     /** The changed resources, each with the classes that name it. */
     private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
 
-    public SuiteChanges(SavedSuite baseline, JudgedSuite suite) {
+    public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Base base) {
         boolean byMethods = baseline.format().judgedByMethods();
         this.baseline = baseline;
         this.now = suite.cost();
-        this.code = byMethods ? withNewCode() : CodeDiff.between(baseline.code(), now.code());
+        this.code = byMethods ? withNewCode(base) : CodeDiff.between(baseline.code(), now.code());
         this.reach =
                 new ChangeReach(code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), byMethods);
         baseline.changedResources(now)
@@ -45,7 +45,7 @@ public final class SuiteChanges {
     }
 
     /** A new method is a change wherever it runs, even in a new class. Merely declaring it changes nothing. */
-    private List<CodeChange> withNewCode() {
+    private List<CodeChange> withNewCode(Base base) {
         List<CodeChange> all = new ArrayList<>(CodeDiff.between(baseline.code(), now.code(), false));
         Set<MethodKey> unknown = now.code().methods().stream()
                 .map(MethodCode::key)
@@ -55,6 +55,10 @@ public final class SuiteChanges {
             ChangedMethods.between(baseline.code(), now.code()).stream()
                     .filter(change -> unknown.contains(change.key()))
                     .forEach(all::add);
+        }
+        if (base instanceof BaseCommit commit) {
+            all.removeIf(change -> change.ofTests()
+                    && commit.sameSource().contains(change.key().className()));
         }
         return all;
     }
@@ -103,16 +107,16 @@ public final class SuiteChanges {
     /**
      * The changes that can have made unchanged code more expensive in a row, the likeliest first.
      *
-     * @param remote whether to include those that have no visible link to the row, such as set-up code
+     * @param remote whether to include those that act through static fields, and, if there is no other suspect,
+     *     those that have no visible link to the row
      */
     List<CodeChange> suspectsOf(OwnGrowth row, boolean remote) {
         List<CodeChange> ran = ranBy(row);
         Stream<CodeChange> unlinked = Stream.of(
                         reach.indirect().stream().filter(change -> change.kind() != CodeChange.Kind.REMOVED),
-                        reach.stateReadBy(row).stream(),
                         code.stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY))
                 .flatMap(some -> some);
-        return Stream.of(
+        List<CodeChange> linked = Stream.of(
                         ran.stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY),
                         ran.stream().filter(CodeChange::callsMore).sorted(Comparator.comparing(CodeChange::kind)),
                         resourcesNamedBy(row).stream(),
@@ -120,11 +124,12 @@ public final class SuiteChanges {
                         ran.stream(),
                         reach.declarationsUsedBy(row).stream(),
                         changedResources().stream(),
-                        remote ? unlinked : Stream.<CodeChange>empty())
+                        remote ? reach.stateReadBy(row).stream() : Stream.<CodeChange>empty())
                 .flatMap(some -> some)
                 .filter(change -> !change.ofTests())
                 .distinct()
                 .toList();
+        return remote && linked.isEmpty() ? unlinked.distinct().toList() : linked;
     }
 
     /**

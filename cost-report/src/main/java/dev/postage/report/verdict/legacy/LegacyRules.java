@@ -45,9 +45,7 @@ public final class LegacyRules implements CauseFinder {
             }
             OwnGrowth row = OwnGrowth.of(test);
             Finding finding = resources.reconsider(row, findings.get(row.method()));
-            rows.add(finding.waiver()
-                    .map(test::waived)
-                    .orElse(test.grownBy(contributors.of(finding), /* onlyCalls= */ false)));
+            rows.add(finding.waiver().map(test::waived).orElse(test.grownBy(contributors.of(finding))));
             blame.add(row, finding.suspects());
         }
         List<GrowthCause> causes = new Upgrades(evidence).merged(blame.causes());

@@ -2,11 +2,13 @@ package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.Severity;
@@ -50,12 +52,16 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
     }
 
     private JudgedSuite judge(JudgedSuite checked) {
-        SuiteChanges changes = new SuiteChanges(baseline, checked);
+        SuiteChanges changes = new SuiteChanges(baseline, checked, base);
         JudgedSuite marked =
                 checked.map(row -> row.comparesOwnCost() && changes.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
         CauseFinder rules = baseline.format().judgedByMethods()
                 ? new MeasuredRules(changes, marked, base, rerun, strict)
                 : new LegacyRules(changes, checked);
+        if (rules instanceof MeasuredRules measured) {
+            marked = marked.map(
+                    row -> withEditedGrowth(row, measured, checked.cost().metrics()));
+        }
         JudgedSuite notable = strict ? marked : marked.map(this::withoutTrifles);
         JudgedSuite small = rules.explain(notable.map(rerun::clear), GrowthSize.SMALL);
         if (strict && !baseline.format().hasWideLimits()) {
@@ -65,6 +71,31 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
                 marked.map(row -> WideLimits.check(row, checked.cost().metrics(), baseline.format()));
         JudgedSuite large = rules.explain(widened.map(rerun::clear), GrowthSize.LARGE);
         return strict ? failOnBoth(large, small) : failOnLarge(large, small);
+    }
+
+    /** New arguments can dilute the mean of the later runs, or be the only later runs, so the first one counts too. */
+    private JudgedTest withEditedGrowth(JudgedTest row, MeasuredRules rules, List<MetricId> metrics) {
+        boolean otherRuns = row.runsBefore() != row.cost().allRuns().runs();
+        if (!row.edited() && !otherRuns && !row.cost().row().isRequest()) {
+            return row;
+        }
+        List<Limit> limits = row.checks().stream().map(LimitCheck::limit).toList();
+        return (otherRuns ? Stream.of(row.cost(), row.cost().onlyFirstRuns()) : Stream.of(row.cost()))
+                .map(cost -> new JudgedTest(
+                                cost, row.firstBefore(), row.laterBefore().or(row::firstBefore), List.of())
+                        .checked(limits))
+                .filter(JudgedTest::comparesOwnCost)
+                .flatMap(part -> Stream.of(WideLimits.check(part, metrics, baseline.format()), part)
+                        .limit(strict ? 2 : 1))
+                .map(part -> new OwnGrowth(
+                        part,
+                        part.grown().stream()
+                                .filter(check -> check.limit().origin() instanceof Origin.BuiltIn)
+                                .toList()))
+                .flatMap(part -> rules.editedGrowth(part).stream())
+                .findFirst()
+                .map(row::with)
+                .orElse(row);
     }
 
     /** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */
@@ -114,7 +145,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
                 .toList();
     }
 
-    private static List<GrowthCause> without(List<GrowthCause> causes, Stream<JudgedTest> tests) {
+    static List<GrowthCause> without(List<GrowthCause> causes, Stream<JudgedTest> tests) {
         Set<MethodKey> listed = tests.map(test -> test.cost().method()).collect(Collectors.toSet());
         return causes.stream()
                 .map(cause -> new GrowthCause(
@@ -128,7 +159,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
                 .toList();
     }
 
-    private static List<GrowthCause> merged(List<GrowthCause> first, List<GrowthCause> further) {
+    static List<GrowthCause> merged(List<GrowthCause> first, List<GrowthCause> further) {
         Map<CodeChange, GrowthCause> causes = new LinkedHashMap<>();
         Stream.concat(first.stream(), further.stream())
                 .forEach(cause -> causes.merge(cause.change(), cause, GateRule::merged));

@@ -98,7 +98,7 @@ final class SuiteOnPlatform {
                 judged.checks(),
                 judged.edited(),
                 judged.contributors(),
-                judged.causeOnlyCalls());
+                judged.editedGrowth());
     }
 
     private Optional<EntryOnPlatform> onPlatform(JudgedTest row, Phase phase) {

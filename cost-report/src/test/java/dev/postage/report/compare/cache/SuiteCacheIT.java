@@ -49,6 +49,7 @@ final class SuiteCacheIT {
             Map.of(),
             List.of(),
             List.of(),
+            List.of(),
             List.of(SKIPPED),
             List.of(),
             new BuiltCode(Map.of()),
@@ -221,7 +222,7 @@ final class SuiteCacheIT {
     @Test
     void missesIfTheEntryIsDamaged() throws Exception {
         Path entry = FileTree.files(folder.resolve(".cache"), "*.result").get(0);
-        Files.writeString(entry, Files.readString(entry).replace("costs", "casts"));
+        Files.writeString(entry, Files.readString(entry).replace("CartTest", "CardTest"));
         assertThat(find(Set.of())).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.postage.report.cli.session.Progress;
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.compare.builds.TestSelection;
 import dev.postage.report.compare.tools.ExternalTool;
@@ -231,9 +232,9 @@ final class WorkingCopyTest {
     void buildsWithTheProjectsWrapperEvenIfItIsNotExecutable() throws Exception {
         for (List<String> files : List.of(List.of("build.gradle.kts", "gradlew"), List.of("pom.xml", "mvnw"))) {
             sh("app", "mkdir -p sub; touch sub/" + files.get(0) + "; echo 'echo $0; exit 7' > " + files.get(1));
-            Build build = new Build(folder.resolve("app"), copy("app/sub").prefix(), List.of(), false, cleanup);
-            assertThat(build.run(TestSelection.NONE, /* fresh= */ true, done -> {})
-                            .breakdown())
+            Build build = new Build(
+                    folder.resolve("app"), copy("app/sub").prefix(), List.of(), false, cleanup, new Progress());
+            assertThat(build.runAgain(TestSelection.NONE, "testing").breakdown())
                     .contains("exit code 7: " + files.get(1));
         }
     }

@@ -28,6 +28,7 @@ import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,6 +49,8 @@ public final class SuiteFailures {
 
     private final Map<ChangedCode, List<CheckRow>> explained = new HashMap<>();
     private final List<CheckRow> unexplained = new ArrayList<>();
+
+    private final Set<String> accepted = new HashSet<>();
 
     private SuiteFailures() {}
 
@@ -166,12 +169,17 @@ public final class SuiteFailures {
 
     private Content tables(ReportDocument report) {
         CauseFormatter formatter = new CauseFormatter(report.suites());
-        Set<String> contributors = report.suites().stream()
+        Map<TestSuite.TestName, List<ChangedCode>> contributors = new HashMap<>();
+        report.suites().stream()
                 .flatMap(suite -> suite.tests().stream())
-                .flatMap(test -> test.contributors().stream())
-                .map(code -> AcceptLine.nameOf(code.className(), code.method()))
-                .collect(Collectors.toCollection(HashSet::new));
-        new Account(report).acceptances().forEach(acceptance -> contributors.add(acceptance.cause()));
+                .forEach(test -> contributors
+                        .computeIfAbsent(
+                                new TestSuite.TestName(
+                                        test.name(), test.method().descriptor()),
+                                any -> new ArrayList<>())
+                        .addAll(test.contributors()));
+        new Account(report)
+                .acceptances().stream().filter(Acceptance::accepted).forEach(each -> accepted.add(each.cause()));
         boolean hasTable = !ChangedMethod.in(report).isEmpty();
         List<Cause> ranked = Block.Series.ranked(
                 causes.values(), cause -> SuiteTables.growth(explained.getOrDefault(cause.code(), List.of())));
@@ -201,7 +209,16 @@ public final class SuiteFailures {
     }
 
     /** @param adding whether to list the other methods that visibly add work, or else all the remaining changes */
-    private static Content alternatives(Cause cause, Set<String> contributors, boolean adding) {
+    private Content alternatives(Cause cause, Map<TestSuite.TestName, List<ChangedCode>> byTest, boolean adding) {
+        Set<String> contributors = cause.tests().stream()
+                .flatMap(test -> byTest.getOrDefault(test, List.of()).stream())
+                .map(code -> AcceptLine.nameOf(code.className(), code.method()))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (contributors.contains(
+                AcceptLine.nameOf(cause.code().className(), cause.code().method()))) {
+            // it has taken the place of an accepted cause
+            contributors.addAll(accepted);
+        }
         Map<String, List<String>> names = cause.alternatives().stream()
                 .filter(other -> addsWork(other, cause.code(), contributors) == adding)
                 .collect(Collectors.groupingBy(

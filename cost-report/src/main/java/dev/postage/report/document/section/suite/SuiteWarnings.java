@@ -68,11 +68,14 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 .map(Checked.Row::name)
                 .collect(Collectors.toSet());
         List<String> notes = new ArrayList<>();
-        List<String> failing = checked(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
+        List<String> reported = new ArrayList<>(checked(check -> check.outcome() == LimitCheck.Outcome.BROKEN));
+        suite.checked().notChecked().stream()
+                .filter(row -> upgrade && row.growth().isPresent())
+                .forEach(row -> reported.add(row.name()));
         waivedByReason().forEach((reason, waived) -> {
-            // a test may fail by another metric
+            // a test may fail by another metric, or have a notice
             List<TestSuite.Check> checks = waived.stream()
-                    .filter(check -> !failing.contains(check.name()))
+                    .filter(check -> !reported.contains(check.name()))
                     .toList();
             if (checks.stream().anyMatch(check -> names.contains(check.name())) == unchecked
                     && !Waiver.ACCEPTED.explains(Optional.of(reason))) {

@@ -1,0 +1,74 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.TestPorter;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.verdict.cause.BaseCommit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The base's tests of one module, as {@code package.Class.method}.
+ *
+ * @param kept those whose successors ran in the working tree
+ * @param gone those that the change has deleted, disabled or excluded, which must not run on its code
+ */
+record OldTests(Set<String> kept, Set<String> gone) {
+    /** Empty if a test is gone that has no method of its own to remove, such as a scenario of Cucumber. */
+    static Optional<OldTests> of(String module, ModuleBase base, SavedSuites before, CountedSuites now) {
+        List<ReportedTest> disabled = now.outcomes().skipped().stream()
+                .filter(Predicate.not(Set.copyOf(before.skipped())::contains))
+                .toList();
+        Set<String> running = now.suites().get(module).tests().stream()
+                .filter(row -> disabled.stream().noneMatch(test -> test.isRunOf(module, row.method())))
+                .map(BaseCommit::nameOf)
+                .collect(Collectors.toSet());
+        OldTests tests = new OldTests(new HashSet<>(), new HashSet<>());
+        before.baselines()
+                .get(module)
+                .testNames()
+                .forEach((row, name) -> (running.contains(base.newName().apply(row)) ? tests.kept : tests.gone)
+                        .add(TestCost.withoutDynamicName(name)));
+        Set<ReportedTest> reported = now.outcomes().ran().collect(Collectors.toSet());
+        boolean removable = before.ran().stream()
+                .filter(test -> test.module().equals(module) && !reported.contains(test))
+                .allMatch(tests::hasMethodOf);
+        return removable ? Optional.of(tests) : Optional.empty();
+    }
+
+    /** A build may report a test under the display name of its class, so only the method is compared. */
+    private boolean hasMethodOf(ReportedTest test) {
+        String method = "." + test.name().replaceFirst("(?s)\\s*[(\\[{].*", "");
+        return Stream.concat(kept.stream(), gone.stream()).anyMatch(name -> name.endsWith(method));
+    }
+
+    /**
+     * Edits the class files of a module that has the base's tests, as {@link TestPorter} says.
+     *
+     * @return the names of the edited classes
+     */
+    Set<String> port(BuiltModule module, Edits edits, SuiteCost today) throws IOException {
+        Map<String, byte[]> ported = TestPorter.port(
+                module.folders().classes(true), edits, today.code().executed().keySet(), kept, gone);
+        for (Path folder : module.layout().tests()) {
+            for (Map.Entry<String, byte[]> type : ported.entrySet()) {
+                Path file = folder.resolve(type.getKey().replace('.', '/') + ".class");
+                if (Files.deleteIfExists(file)) {
+                    Files.write(file, type.getValue());
+                }
+            }
+        }
+        return ported.keySet();
+    }
+}

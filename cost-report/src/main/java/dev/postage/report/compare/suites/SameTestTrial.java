@@ -1,0 +1,115 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.compare.builds.Builds;
+import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.cause.Rerun;
+import dev.postage.report.verdict.suite.SameTestVerdict;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the base's tests on today's main code, if an edited test has grown. Their whole module runs, so that each test
+ * finds the same caches filled as at the base.
+ *
+ * @param background receives what the trial could not do
+ */
+record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> background) {
+    /** The verdicts of the old tests, for each module in which they could run. */
+    Map<String, SameTestVerdict> run(List<Recount.Case> today) throws LimitException, InterruptedException {
+        Map<String, OldTests> tests = new HashMap<>();
+        for (Recount.Case each : today) {
+            if (!grown(each.verdict()).isEmpty()
+                    && each.module().equals(each.judge().base().module())) {
+                OldTests.of(each.module(), each.judge().base(), comparison.before(), comparison.now())
+                        .ifPresent(old -> tests.put(each.module(), old));
+            }
+        }
+        try {
+            return tests.isEmpty() ? Map.of() : run(today, tests);
+        } catch (LaunchException | IOException e) {
+            background.add("The tests of " + comparison.base() + " could not run on the new code: "
+                    + e.getMessage().replace('\n', ' '));
+            return Map.of();
+        }
+    }
+
+    private static Map<String, JudgedTest> grown(JudgedSuite verdict) {
+        return verdict.tests().stream()
+                .filter(row -> row.editedGrowth().isPresent())
+                .collect(Collectors.toMap(row -> BaseCommit.nameOf(row.cost()), row -> row));
+    }
+
+    private Map<String, SameTestVerdict> run(List<Recount.Case> today, Map<String, OldTests> tests)
+            throws LaunchException, IOException, LimitException, InterruptedException {
+        Builds builds = recount.now().builds();
+        SuiteCounter mixed = new SuiteCounter(
+                builds,
+                builds.withTestsOf(recount.base().commit(), recount.now().commit()),
+                recount.now().agent());
+        Set<String> ported = new HashSet<>();
+        for (BuiltModule module : builds.build(mixed.commit())) {
+            if (tests.containsKey(module.name())) {
+                ported.addAll(tests.get(module.name())
+                        .port(
+                                module,
+                                comparison.edits(),
+                                comparison.now().suites().get(module.name())));
+            }
+        }
+        Map<String, SuiteCost> suites = mixed.recount(
+                tests.keySet(),
+                Set.of(),
+                List.of(),
+                !comparison.now().recounted().isEmpty());
+        suites.values().removeIf(suite -> !suite.isComplete() || suite.tests().isEmpty());
+        return judge(
+                today.stream().filter(each -> suites.containsKey(each.module())).toList(), suites, ported, mixed);
+    }
+
+    private Map<String, SameTestVerdict> judge(
+            List<Recount.Case> today, Map<String, SuiteCost> suites, Set<String> ported, SuiteCounter mixed)
+            throws IOException, LimitException, InterruptedException {
+        Map<String, Map<MethodKey, JudgedTest>> replaced = new HashMap<>();
+        List<Recount.Case> cases = new ArrayList<>();
+        for (Recount.Case each : today) {
+            ModuleJudge judge = comparison.judgeOf(each.module(), suites.get(each.module()), ported);
+            JudgedSuite trial = judge.judge(Rerun.NONE);
+            replaced.put(each.module(), replacedBy(trial, each));
+            cases.add(new Recount.Case(each.module(), judge, trial, replaced.get(each.module())::containsKey));
+        }
+        Map<String, SameTestVerdict> verdicts = new HashMap<>();
+        new Recount(recount.base(), mixed, recount.before(), recount.first(), recount.notes())
+                .settle(cases)
+                .forEach((module, trial) -> verdicts.put(module, new SameTestVerdict(trial, replaced.get(module))));
+        return verdicts;
+    }
+
+    /** An old test decides only if it did all the work that it did at the base. */
+    private static Map<MethodKey, JudgedTest> replacedBy(JudgedSuite trial, Recount.Case today) {
+        Map<String, JudgedTest> grown = grown(today.verdict());
+        Map<MethodKey, JudgedTest> replaced = new HashMap<>();
+        for (JudgedTest old : trial.tests()) {
+            String name = today.judge().base().newName().apply(BaseCommit.nameOf(old.cost()));
+            if (grown.containsKey(name)
+                    && trial.account().doesSameWork(old)
+                    && !old.cost().isFailing()
+                    && old.runsBefore() == old.cost().allRuns().runs()) {
+                replaced.put(old.cost().method(), grown.get(name));
+            }
+        }
+        return replaced;
+    }
+}
