@@ -1,0 +1,265 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.CountsWriter;
+import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.Snapshot;
+import dev.postage.report.compare.builds.Adjustments;
+import dev.postage.report.compare.builds.BuildLog;
+import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.Builds;
+import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.builds.SuiteAgent;
+import dev.postage.report.compare.builds.TestSelection;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.methods.MethodComparison;
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.document.AcceptedReport;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Upgrade;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Secrets;
+import dev.postage.report.measure.suite.BuildLayout;
+import dev.postage.report.verdict.accept.AcceptLine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+
+/** Builds of one module whose tests cost what a script says. They write real class files and counts files. */
+final class ScriptedBuilds implements Builds, Findings.Verdicts {
+    static final Commit BASE = new Commit("base", "1");
+    static final Commit NOW = new Commit("now", "2");
+    private static final Commit MIXED = new Commit("mixed", "2");
+
+    /** Each run so far: the commit, {@code plain} if it had no agent, and the tests that ran. */
+    final List<String> runs = new ArrayList<>();
+
+    private final Path folder;
+    private final Map<String, String> script;
+    private final Set<Commit> tested = new HashSet<>();
+
+    /**
+     * @param script has the {@link ScriptedCode} as {@code change}, and the {@link ScriptedTest}s of the runs {@code
+     *     base}, {@code now} and {@code mixed}. Further runs repeat those, unless there is an entry such as {@code now
+     *     again}, {@code now narrow} for some classes only, or {@code now plain}. A run may also be {@code crash}
+     */
+    ScriptedBuilds(Path scratch, Map<String, String> script) throws IOException {
+        this.folder = Files.createTempDirectory(scratch, "builds");
+        this.script = script;
+        compile(BASE, BASE);
+        compile(NOW, NOW);
+    }
+
+    SuiteCounter counter(Commit commit) {
+        return new SuiteCounter(this, commit, new SuiteAgent(folder, folder, List.of()));
+    }
+
+    /** Compares the commits, with the script's {@code options}, {@code limit} and {@code accept} lines. */
+    ReportDocument compare() throws Exception {
+        CountedSuites now = counter(NOW).count();
+        MovedTests moved = new MovedTests(SavedSuites.of(counter(BASE).count()), now);
+        runs.clear();
+        String options = script.getOrDefault("options", "");
+        Set<String> unchanged = testsOf(NOW).stream()
+                .filter(test -> !test.is("edited"))
+                .map(ScriptedTest::sourceFile)
+                .collect(Collectors.toSet());
+        MethodComparison methods = new MethodComparison(moved.followed().code().editsIn(now.classes()));
+        Findings findings = new Findings(this, List.of());
+        methods.add(new SuiteComparison(
+                        "base",
+                        moved.followed(),
+                        now,
+                        moved,
+                        methods.edits(),
+                        unchanged,
+                        Stream.ofNullable(script.get("limit")).toList(),
+                        options.contains("strict"))
+                .addTo(findings, counter(BASE), counter(NOW)));
+        findings.finish(
+                "tests",
+                new Upgrade(
+                        List.of(),
+                        List.of(),
+                        methods.result(folder, module(NOW).layout().main(), false, List.of())));
+        List<AcceptLine> accepted = Stream.ofNullable(script.get("accept"))
+                .map(line ->
+                        AcceptLine.parse("abc1234", "Postage-Accept: " + line).orElseThrow())
+                .toList();
+        return new Account(new AcceptedReport(findings.report(), accepted).accepted())
+                .settled(options.contains("require-checked"));
+    }
+
+    @Override
+    public BuildResult run(String step, Commit commit, TestSelection selection) throws IOException {
+        String text = scriptOf(commit, selection);
+        BuiltModule module = module(commit);
+        boolean crashes = text.equals("crash");
+        List<ScriptedTest> tests = new ArrayList<>();
+        for (ScriptedTest test : ScriptedTest.parseAll(crashes ? "" : text)) {
+            if ((selection.classes().isEmpty() || selection.classes().contains(test.className()))
+                    && !selection.excluded().contains(test.className() + "#runs")
+                    && isRunnable(module, test)) {
+                tests.add(test);
+            }
+        }
+        runs.add(commit.name()
+                + (selection.agent().isEmpty() ? " plain" : "")
+                + tests.stream().map(ScriptedTest::name).collect(Collectors.joining(" ", "(", ")")));
+        return new BuildResult(
+                List.of(module),
+                List.of(),
+                tests.stream().flatMap(test -> test.outcomes(module.folder())).toList(),
+                tests.stream().allMatch(test -> test.is("lost"))
+                                || selection.agent().isEmpty()
+                        ? Map.of()
+                        : Map.of("", writeCounts(commit, tests)),
+                crashes ? Map.of("", new BuildResult.Failure("the JVM crashed", true)) : Map.of(),
+                new Adjustments(true, false, List.of(), List.of(), false, List.of(), List.of(), List.of()),
+                new BuildLog("", new Secrets(folder)));
+    }
+
+    private String scriptOf(Commit commit, TestSelection selection) {
+        String again = tested.add(commit) ? "" : " again";
+        String kind =
+                selection.agent().isEmpty() ? " plain" : selection.classes().isEmpty() ? again : " narrow";
+        return Stream.of(kind, again, "")
+                .flatMap(suffix -> Stream.ofNullable(script.get(commit.name() + suffix)))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the script has no run of " + commit.name()));
+    }
+
+    private static boolean isRunnable(BuiltModule module, ScriptedTest test) throws IOException {
+        Path file = module.testClasses().get(0).resolve(test.className() + ".class");
+        return Files.notExists(file)
+                || (new ClassReader(Files.readAllBytes(file)).getAccess() & Opcodes.ACC_ABSTRACT) == 0;
+    }
+
+    @Override
+    public List<BuiltModule> build(Commit commit) {
+        return List.of(module(commit));
+    }
+
+    @Override
+    public Commit withTestsOf(Commit other, Commit commit) throws IOException {
+        compile(MIXED, other);
+        return MIXED;
+    }
+
+    @Override
+    public LaunchException failure(String reason, BuildResult result) {
+        return new LaunchException(reason);
+    }
+
+    @Override
+    public void checked(String part, ReportDocument soFar) {}
+
+    @Override
+    public void counted(ReportDocument cases) {}
+
+    private BuiltModule module(Commit commit) {
+        Path root = folder.resolve(commit.name());
+        List<Path> tests = List.of(root.resolve("target/test-classes"));
+        BuildLayout layout = new BuildLayout(List.of(root.resolve("target/classes")), tests, List.of());
+        return new BuiltModule(
+                "",
+                root,
+                root.resolve("target"),
+                layout,
+                List.of(),
+                Optional.empty(),
+                tests,
+                List.of(),
+                List.of(),
+                Set.of(),
+                true);
+    }
+
+    private ScriptedCode codeOf(Commit commit) {
+        return ScriptedCode.of(commit.equals(BASE) ? "" : script.getOrDefault("change", ""));
+    }
+
+    private List<ScriptedTest> testsOf(Commit commit) {
+        return ScriptedTest.parseAll(script.getOrDefault(commit.name(), ""));
+    }
+
+    private void compile(Commit commit, Commit withTests) throws IOException {
+        Path main = Files.createDirectories(module(commit).layout().main().get(0));
+        for (Map.Entry<String, byte[]> type : codeOf(commit).classes().entrySet()) {
+            Files.write(main.resolve(type.getKey() + ".class"), type.getValue());
+        }
+        Path tests = Files.createDirectories(module(commit).testClasses().get(0));
+        for (ScriptedTest test : testsOf(withTests)) {
+            String outer = test.name().toUpperCase(Locale.ROOT);
+            Files.write(
+                    tests.resolve(outer + ".class"),
+                    ScriptedCode.type(outer, test.sourceFile(), false).toByteArray());
+            Files.write(tests.resolve(test.className() + ".class"), ScriptedCode.classOf(test));
+        }
+    }
+
+    @SuppressWarnings("deprecation") // the released constructor leaves out what these tests have no use for
+    private Path writeCounts(Commit commit, List<ScriptedTest> tests) throws IOException {
+        List<ScriptedTest> counted = tests.stream()
+                .filter(test -> !test.is("skipped") && !test.is("lost"))
+                .toList();
+        Map<CodeCounts.Unit, Integer> units = new LinkedHashMap<>();
+        List<CodeCounts.Point> details = counted.stream()
+                .map(test -> test.details(codeOf(commit), unit -> units.computeIfAbsent(unit, any -> units.size())))
+                .toList();
+        CodeCounts code = new CodeCounts(
+                loaded(commit, counted),
+                List.copyOf(units.keySet()),
+                details,
+                Optional.of(codeOf(commit).resources()));
+        Path counts = Files.createTempDirectory(folder, "counts");
+        CountsWriter.write(
+                new RawCounts(
+                        new TreeMap<>(
+                                Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
+                        0,
+                        new Coverage(1, 1, 0, 0, List.of(), List.of()),
+                        List.of(),
+                        List.of(),
+                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
+                        List.of(),
+                        List.of(),
+                        counted.stream().map(ScriptedTest::counts).toList(),
+                        List.of(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.of(code)),
+                counts.resolve("1.counts"));
+        return counts;
+    }
+
+    private List<CodeCounts.ClassFile> loaded(Commit commit, List<ScriptedTest> tests) throws IOException {
+        List<CodeCounts.ClassFile> files = new ArrayList<>();
+        codeOf(commit).classes().values().forEach(bytes -> files.add(new CodeCounts.ClassFile(false, bytes)));
+        for (Path file : FileTree.files(module(commit).testClasses().get(0), "*.class")) {
+            if (tests.stream()
+                    .anyMatch(test ->
+                            file.getFileName().toString().split("\\W", 2)[0].equalsIgnoreCase(test.name()))) {
+                files.add(new CodeCounts.ClassFile(true, Files.readAllBytes(file)));
+            }
+        }
+        return files;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.OwnResource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * One version of the main code: the class {@code Cart} with the methods {@code m0} to {@code m5}, and {@code Window},
+ * which no test runs.
+ *
+ * @param changes {@code m0} has other instructions, {@code m0+} a new call, and {@code -m0} is gone; {@code m6} is new;
+ *     {@code Cart} or {@code Window} has another declaration; {@code jars} are upgraded; {@code app.yml} is edited,
+ *     {@code -app.yml} deleted and {@code ?app.yml} never read; {@code new.sql} is added
+ */
+record ScriptedCode(Set<String> changes) {
+    static ScriptedCode of(String changes) {
+        return new ScriptedCode(Set.of(changes.strip().split(" +", 0)));
+    }
+
+    static int lineOf(String method) {
+        return method.charAt(1) - '0' + 1;
+    }
+
+    Map<String, byte[]> classes() {
+        ClassWriter cart = type("Cart", "Cart.java", changes.contains("Cart"));
+        for (int method = 0; method < (changes.contains("m6") ? 7 : 6); method++) {
+            String name = "m" + method;
+            if (!changes.contains("-" + name)) {
+                declare(cart, name, changes.contains(name) ? "other " + name : name, changes.contains(name + "+"));
+            }
+        }
+        return Map.of(
+                "Cart",
+                cart.toByteArray(),
+                "Window",
+                type("Window", "Window.java", changes.contains("Window")).toByteArray());
+    }
+
+    static byte[] classOf(ScriptedTest test) {
+        ClassWriter type = type(test.className(), test.sourceFile(), false);
+        // classes of the same shape would look renamed
+        type.visitField(0, test.name(), "I", null, null);
+        declare(type, "runs", test.name() + (test.is("edited") || test.is("recompiled")), false);
+        return type.toByteArray();
+    }
+
+    CodeCounts.Unit jar(String artifact) {
+        int release = changes.contains("jars") ? 2 : 1;
+        return new CodeCounts.Library(artifact + "-" + release + ".0.jar", release);
+    }
+
+    List<OwnResource> resources() {
+        int settings = changes.contains("?app.yml") ? OwnResource.UNREAD : changes.contains("app.yml") ? 2 : 1;
+        return Stream.of(new OwnResource("app.yml", settings), new OwnResource("new.sql", 1))
+                .filter(file ->
+                        file.name().equals("app.yml") ? !changes.contains("-app.yml") : changes.contains("new.sql"))
+                .toList();
+    }
+
+    static ClassWriter type(String name, String file, boolean isFinal) {
+        ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.visit(Opcodes.V17, isFinal ? Opcodes.ACC_FINAL : 0, name, null, "java/lang/Object", null);
+        type.visitSource(file, null);
+        return type;
+    }
+
+    private static void declare(ClassWriter type, String name, String constant, boolean calls) {
+        MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, name, "()V", null, null);
+        Label start = new Label();
+        method.visitLabel(start);
+        method.visitLineNumber(lineOf(name), start);
+        method.visitLdcInsn(constant);
+        if (calls) {
+            method.visitMethodInsn(Opcodes.INVOKESTATIC, "Text", "match", "()V", false);
+        }
+        method.visitInsn(Opcodes.RETURN);
+        method.visitMaxs(0, 0);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.CodeCounts.Use;
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.PointCounts.Cost;
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.BuildResult.Status;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.ToIntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * One test in one run, written like {@code a=9000 m0=8000 m1x10=7000}: the test {@code A.runs} takes 9,000
+ * instructions, of which 8,000 are in one call of {@code Cart.m0}, and 7,000 in ten calls of {@code m1}. Further words:
+ *
+ * <ul>
+ *   <li>{@code m0>m1x10=7000}: what {@code m0} spends in direct calls on an unchanged line; {@code >>} on its changed one
+ *   <li>{@code own=N}: the instructions of each method itself; {@code json-bind=N} and {@code json-api=N}: those of a jar
+ *   <li>{@code objects=N}, {@code bytes=N}: what the test and its last method allocate
+ *   <li>{@code once=N}: further one-time work; {@code runs=N}: how often it runs
+ *   <li>{@code edited}; {@code recompiled}, with the same source; {@code nested}, in the class {@code A$Inner}
+ *   <li>{@code fails}, {@code hangs}, {@code skipped}, {@code retried}, {@code lost}: how it ends
+ * </ul>
+ */
+record ScriptedTest(String name, Map<String, Long> words) {
+    private static final Cost NONE = new Cost(0, 0, 0);
+    private static final Pattern CALL = Pattern.compile("(m\\d)(?:(>+)([a-w\\d]+))?(?:x(\\d+))?");
+
+    /** Semicolons separate the tests. */
+    static List<ScriptedTest> parseAll(String run) {
+        return Stream.of(run.split(";", 0))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .map(ScriptedTest::parse)
+                .toList();
+    }
+
+    private static ScriptedTest parse(String text) {
+        Map<String, Long> words = new LinkedHashMap<>();
+        for (String word : text.split(" +", 0)) {
+            String[] parts = word.split("=", 2);
+            words.put(parts[0], parts.length > 1 ? Long.parseLong(parts[1].replace("k", "000")) : 0);
+        }
+        return new ScriptedTest(words.keySet().iterator().next(), words);
+    }
+
+    boolean is(String word) {
+        return words.containsKey(word);
+    }
+
+    long number(String word) {
+        return words.getOrDefault(word, 0L);
+    }
+
+    String className() {
+        return name.toUpperCase(Locale.ROOT) + (is("nested") ? "$Inner" : "");
+    }
+
+    String sourceFile() {
+        return name.toUpperCase(Locale.ROOT) + ".java";
+    }
+
+    Stream<BuildResult.Outcome> outcomes(Path module) {
+        Status passed = is("retried") ? Status.RETRIED : Status.PASSED;
+        Status status = is("fails") || is("hangs") ? Status.FAILED : is("skipped") ? Status.SKIPPED : passed;
+        return LongStream.range(0, words.getOrDefault("runs", 1L))
+                .mapToObj(run -> new BuildResult.Outcome(
+                        module,
+                        className(),
+                        is("runs") ? "runs[" + run + "]" : "runs",
+                        status,
+                        is("hangs") ? "timed out" : "wrong"));
+    }
+
+    private long runs() {
+        return words.getOrDefault("runs", is("retried") ? 2L : 1L);
+    }
+
+    PointCounts counts() {
+        LongFunction<Cost> times =
+                runs -> new Cost(runs * number(name), runs * number("objects"), runs * number("bytes"));
+        Cost first = new Cost(number(name) + number("once"), number("objects"), number("bytes"));
+        Cost later = times.apply(Math.min(1, runs() - 1));
+        long thrown = is("fails") || is("hangs") || is("retried") ? 1 : 0;
+        return new PointCounts(
+                className(),
+                new MethodName(className(), "runs", "()V"),
+                runs(),
+                thrown,
+                first,
+                times.apply(runs() - 1),
+                later,
+                later);
+    }
+
+    /** @param index gives each unit of code its number in the counts file */
+    CodeCounts.Point details(ScriptedCode code, ToIntFunction<CodeCounts.Unit> index) {
+        List<Use> uses =
+                new ArrayList<>(List.of(new Use(index.applyAsInt(new CodeCounts.Method(counts().method())), 1, 0, 0)));
+        List<InclusiveCost> costs = new ArrayList<>();
+        String last = words.keySet().stream().filter(CALL.asMatchPredicate()).reduce("", (one, next) -> next);
+        words.forEach((word, instructions) -> {
+            Matcher call = CALL.matcher(word);
+            if (word.startsWith("json-")) {
+                uses.add(new Use(index.applyAsInt(code.jar(word)), instructions, 0, 0));
+            } else if (call.matches()) {
+                InclusiveCost cost = cost(call, word.equals(last) ? runs() : 0);
+                costs.add(cost);
+                if (call.group(2) == null) {
+                    uses.add(new Use(
+                            index.applyAsInt(new CodeCounts.Method(cost.method())),
+                            words.getOrDefault("own", 3L),
+                            0,
+                            0));
+                }
+            }
+        });
+        return new CodeCounts.Point(new Cost(number("once"), 0, 0), NONE, uses, 0, "", Optional.empty(), costs);
+    }
+
+    private InclusiveCost cost(Matcher call, long allocatingRuns) {
+        String method = call.group(1);
+        String descriptor = call.group(2) == null
+                ? "()V"
+                : new SourceSite(
+                                "Cart.java",
+                                call.group(2).equals(">") ? 99 : ScriptedCode.lineOf(method),
+                                "",
+                                "Cart#" + call.group(3))
+                        .appendTo("()V");
+        long calls = call.group(4) == null ? 1 : Long.parseLong(call.group(4));
+        return new InclusiveCost(
+                new MethodName("Cart", method, descriptor),
+                runs() * calls,
+                runs() * number(call.group()),
+                allocatingRuns * number("objects"),
+                Map.of(InclusiveCost.ARRAY_BYTES, allocatingRuns * number("bytes")));
+    }
+}

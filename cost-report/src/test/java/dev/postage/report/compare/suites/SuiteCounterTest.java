@@ -1,0 +1,84 @@
+package dev.postage.report.compare.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteBaseline;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which tests run again within one commit, and what becomes of them. The test {@code b} always passes. */
+final class SuiteCounterTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest(name = "{0}, then {1} without the agent and {2} with it")
+    @CsvSource(delimiter = '|', textBlock = """
+        a=9         |           |             |           | 9 | false |
+        a skipped   |           |             |           |   | false |
+        a=5 fails   | a fails   |             | FAILING   | 5 | false | now plain(a)
+        a=5 fails   | a         | a=9         | RECOUNTED | 9 | true  | now plain(a), now(a)
+        a=5 hangs   | a         | a=9         | RECOUNTED | 9 | false | now plain(a), now(a)
+        a=5 hangs   | a         | a=7 hangs   | CUT_SHORT | 5 | false | now plain(a), now(a)
+        a=5 fails   | a skipped |             | FAILING   | 5 | false | now plain(a)
+        a=5 retried |           | a=9         | RECOUNTED | 9 | true  | now(a)
+        a=5 retried |           | a=5 retried | MISSING   |   | true  | now(a)
+        a lost      |           | a=9         | RECOUNTED | 9 | true  | now(a)
+        a lost      |           | a lost      | MISSING   |   | true  | now(a)
+        """)
+    void settlesATest(
+            String first, String plain, String again, TestStatus status, Long instructions, boolean flaky, String runs)
+            throws Exception {
+        ScriptedBuilds builds = new ScriptedBuilds(
+                folder, Map.of("now", first + "; b=1", "now plain", plain + "; b", "now again", again + "; b=1"));
+
+        CountedSuites counted = builds.counter(ScriptedBuilds.NOW).count();
+
+        assertThat(counted.statuses().values())
+                .containsExactlyElementsOf(Stream.ofNullable(status).toList());
+        assertThat(counted.suites().get("").tests())
+                .map(row -> row.ownInAllRuns().instructions())
+                .containsExactlyElementsOf(
+                        Stream.of(instructions, 1L).filter(Objects::nonNull).toList());
+        assertThat(counted.flaky()).isEqualTo(flaky);
+        assertThat(String.join(", ", builds.runs)).isEqualTo("now(a b)" + (runs == null ? "" : ", " + runs));
+    }
+
+    @Test
+    void runsTheWholeModuleIfATestCannotBeSelectedByItsClass() throws Exception {
+        ScriptedBuilds builds = new ScriptedBuilds(
+                folder, Map.of("now", "a=5 retried; b=1", "now narrow", "", "now again", "a=9; b=1"));
+
+        assertThat(builds.counter(ScriptedBuilds.NOW).count().recounted()).hasSize(1);
+        assertThat(builds.runs).containsExactly("now(a b)", "now()", "now(a b)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crash, do not finish", "a, finish only without the agent"})
+    void saysWhoseFaultACrashIs(String plain, String reason) throws Exception {
+        ScriptedBuilds builds = new ScriptedBuilds(folder, Map.of("now", "crash", "now plain", plain));
+
+        assertThatThrownBy(builds.counter(ScriptedBuilds.NOW)::count)
+                .hasMessage("now has tests that " + reason + ": the JVM crashed");
+    }
+
+    @Test
+    void aBaselineInMemoryIsTheSameAfterTheCacheHasStoredIt() throws Exception {
+        ScriptedBuilds builds =
+                new ScriptedBuilds(folder, Map.of("now", "a=900 m0=500 json-api=70 objects=3 once=40 runs=4; b=1"));
+        SavedSuite saved = SavedSuites.of(builds.counter(ScriptedBuilds.NOW).count())
+                .baselines()
+                .get("");
+
+        assertThat(SuiteBaseline.parse(SuiteBaseline.format(saved)))
+                .usingRecursiveComparison()
+                .isEqualTo(saved);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.postage.report.compare.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.format.TerminalReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks the cases in {@code verdicts.txt}, from the runs of the builds to the report. */
+final class VerdictTableTest {
+    private static final Path TABLE = Path.of("src/test/resources/suite/verdicts.txt");
+
+    @TempDir
+    Path folder;
+
+    static Stream<Arguments> cases() throws IOException {
+        return Stream.of(Files.readString(TABLE)
+                        .replaceAll("(?m)^#.*", "")
+                        .strip()
+                        .split("\\R{2,}", 0))
+                .map(paragraph -> paragraph.lines().toList())
+                .map(lines -> Arguments.of(
+                        lines.get(0),
+                        lines.stream()
+                                .skip(1)
+                                .map(line -> line.strip().split(" {2,}", 2))
+                                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]))));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void decides(String story, Map<String, String> script) throws Exception {
+        ScriptedBuilds builds = new ScriptedBuilds(folder, script);
+        ReportDocument report = ReportDocument.read(builds.compare().json());
+        String screen = TerminalReport.render(report, false);
+
+        assertThat(verdictOf(report)).as("%s%n%s", story, screen).isEqualTo(script.get("verdict"));
+        if (script.containsKey("then runs")) {
+            assertThat(builds.runs.isEmpty() ? "nothing" : String.join(", ", builds.runs))
+                    .isEqualTo(script.get("then runs"));
+        }
+        if (script.containsKey("says")) {
+            assertThat(screen.replaceAll("\\s+", " "))
+                    .contains(script.get("says").split(" \\| ", 0));
+        }
+        if (script.containsKey("never says")) {
+            assertThat(screen).doesNotContain(script.get("never says"));
+        }
+    }
+
+    private static String verdictOf(ReportDocument report) {
+        TestSuite suite = report.suites().get(0);
+        return Stream.of(
+                        Stream.of("exit " + report.exitCode()),
+                        suite.causes().stream()
+                                .map(cause -> describe(cause, suite))
+                                .sorted(),
+                        suite.notices().stream().map(cause -> "notice " + describe(cause, suite)))
+                .flatMap(part -> part)
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String describe(TestSuite.Cause cause, TestSuite suite) {
+        List<String> tests =
+                cause.tests().stream().map(TestSuite.TestName::name).sorted().toList();
+        return nameOf(cause.code()) + (cause.indirect().isPresent() ? "?" : "")
+                + suite.tests().stream()
+                        .filter(test -> tests.contains(test.name()))
+                        .flatMap(test -> test.contributors().stream())
+                        .filter(code -> !code.equals(cause.code()))
+                        .map(code -> " and " + nameOf(code))
+                        .distinct()
+                        .collect(Collectors.joining())
+                + " in " + String.join(" ", tests).replaceAll("[$.]\\S+", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static String nameOf(ChangedCode code) {
+        return code.method().orElse(code.className());
+    }
+}
