@@ -163,9 +163,18 @@ public record Checked(
                         ? it
                         : new Method(place.apply(it.code()), it.checked(), it.measured()))
                 .toList();
+        List<Row> rows = notChecked.stream()
+                .map(row -> new Row(
+                        row.name(),
+                        row.descriptor(),
+                        row.reason(),
+                        row.growth()
+                                .map(it -> new Growth(
+                                        it.metric(), it.before(), it.now(), place.apply(it.code()), it.perCall()))))
+                .toList();
         return new Checked(
                 conclusive,
-                notChecked,
+                rows,
                 absent,
                 methods,
                 outside,

@@ -119,7 +119,8 @@ final class CompareFirstLookIT {
         shop.write("src/test/java/ATest.java", test.formatted("ATest", ""));
         shop.write("src/test/java/BTest.java", test.formatted("BTest", "Runtime.getRuntime().halt(137);"));
 
-        assertThat(shop.postage("count").ends(1).out()).contains("Till.add(Till.java:1)", "the build failed");
+        assertThat(shop.postage("count").ends(1).out())
+                .contains("Till.add(Till.java:1)", "the build failed", "1 failure");
     }
 
     @Test

@@ -87,7 +87,10 @@ public record ProjectCopy(Path root, IncludedFiles included) {
         String name = top.relativize(path).toString().replace(File.separatorChar, '/');
         boolean output = Files.isDirectory(path)
                 && NewFiles.buildOutput(top, name + "/", "").isPresent();
-        return !output && !path.endsWith(".git") && !ignored.contains(name) && !ignored.contains(name + "/");
+        return !output
+                && (!path.endsWith(".git") || name.contains("/resources/"))
+                && !ignored.contains(name)
+                && !ignored.contains(name + "/");
     }
 
     private void fill(List<Path> files, Consumer<String> notes) throws LaunchException, IOException {

@@ -1,6 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.code.TestPorter;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -23,9 +24,10 @@ import java.util.stream.Stream;
  *
  * @param kept those whose successors ran in the working tree
  * @param gone those that the change has deleted, disabled or excluded, which must not run on its code
+ * @param lostScenario whether one of those is a scenario of Cucumber, so that no feature file may run
  */
-record OldTests(Set<String> kept, Set<String> gone) {
-    /** Empty if a test is gone that has no method of its own to remove, such as a scenario of Cucumber. */
+record OldTests(Set<String> kept, Set<String> gone, boolean lostScenario) {
+    /** Empty if a test is gone that is neither a method, nor in a known class, nor a scenario. */
     static Optional<OldTests> of(String module, ModuleBase base, SavedSuites before, CountedSuites now) {
         List<ReportedTest> disabled = now.outcomes().skipped().stream()
                 .filter(Predicate.not(Set.copyOf(before.skipped())::contains))
@@ -34,17 +36,26 @@ record OldTests(Set<String> kept, Set<String> gone) {
                 .filter(row -> disabled.stream().noneMatch(test -> test.isRunOf(module, row.method())))
                 .map(BaseCommit::nameOf)
                 .collect(Collectors.toSet());
-        OldTests tests = new OldTests(new HashSet<>(), new HashSet<>());
+        OldTests tests = new OldTests(new HashSet<>(), new HashSet<>(), false);
         before.baselines()
                 .get(module)
                 .testNames()
                 .forEach((row, name) -> (running.contains(base.newName().apply(row)) ? tests.kept : tests.gone)
                         .add(TestCost.withoutDynamicName(name)));
         Set<ReportedTest> reported = now.outcomes().ran().collect(Collectors.toSet());
-        boolean removable = before.ran().stream()
-                .filter(test -> test.module().equals(module) && !reported.contains(test))
-                .allMatch(tests::hasMethodOf);
-        return removable ? Optional.of(tests) : Optional.empty();
+        List<ReportedTest> others = before.ran().stream()
+                .filter(test -> test.module().equals(module) && !reported.contains(test) && !tests.hasMethodOf(test))
+                .toList();
+        others.forEach(test -> tests.gone.add(test.className() + "." + test.name()));
+        if (others.stream()
+                .allMatch(test -> tests.kept.stream().anyMatch(name -> name.startsWith(test.className() + ".")))) {
+            return Optional.of(tests);
+        }
+        boolean cucumber = now.build().modules().stream()
+                .filter(each -> each.name().equals(module))
+                .flatMap(each -> each.classPath().stream())
+                .anyMatch(jar -> jar.file().getFileName().toString().startsWith("cucumber-"));
+        return cucumber ? Optional.of(new OldTests(tests.kept, tests.gone, true)) : Optional.empty();
     }
 
     /** A build may report a test under the display name of its class, so only the method is compared. */
@@ -59,6 +70,9 @@ record OldTests(Set<String> kept, Set<String> gone) {
      * @return the names of the edited classes
      */
     Set<String> port(BuiltModule module, Edits edits, SuiteCost today) throws IOException {
+        for (Path feature : lostScenario ? FileTree.files(module.folder(), "*.feature") : List.<Path>of()) {
+            Files.delete(feature);
+        }
         Map<String, byte[]> ported = TestPorter.port(
                 module.folders().classes(true), edits, today.code().executed().keySet(), kept, gone);
         for (Path folder : module.layout().tests()) {

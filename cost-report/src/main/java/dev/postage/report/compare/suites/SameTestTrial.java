@@ -1,7 +1,11 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.MethodName;
 import dev.postage.report.compare.builds.Builds;
 import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.MethodKey;
@@ -86,7 +90,7 @@ record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> b
         List<Recount.Case> cases = new ArrayList<>();
         for (Recount.Case each : today) {
             ModuleJudge judge = comparison.judgeOf(each.module(), suites.get(each.module()), ported);
-            JudgedSuite trial = judge.judge(Rerun.NONE);
+            JudgedSuite trial = judge.judge(new Rerun.NotTried());
             replaced.put(each.module(), replacedBy(trial, each));
             cases.add(new Recount.Case(each.module(), judge, trial, replaced.get(each.module())::containsKey));
         }
@@ -98,7 +102,7 @@ record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> b
     }
 
     /** An old test decides only if it did all the work that it did at the base. */
-    private static Map<MethodKey, JudgedTest> replacedBy(JudgedSuite trial, Recount.Case today) {
+    private Map<MethodKey, JudgedTest> replacedBy(JudgedSuite trial, Recount.Case today) {
         Map<String, JudgedTest> grown = grown(today.verdict());
         Map<MethodKey, JudgedTest> replaced = new HashMap<>();
         for (JudgedTest old : trial.tests()) {
@@ -106,10 +110,29 @@ record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> b
             if (grown.containsKey(name)
                     && trial.account().doesSameWork(old)
                     && !old.cost().isFailing()
-                    && old.runsBefore() == old.cost().allRuns().runs()) {
+                    && old.runsBefore() == old.cost().allRuns().runs()
+                    && (!old.grown().isEmpty() || !missesNewPath(old, grown.get(name)))) {
                 replaced.put(old.cost().method(), grown.get(name));
             }
         }
         return replaced;
+    }
+
+    /**
+     * Whether today's test does most of its work in a part of the changed code that the old one never reached, as after
+     * a new option, or a new value of an inlined constant. The old one then cannot clear it.
+     */
+    private boolean missesNewPath(JudgedTest old, JudgedTest today) {
+        Set<MethodName> reached =
+                old.cost().inclusive().stream().map(InclusiveCost::method).collect(Collectors.toSet());
+        CodeChange suspect = today.editedGrowth().orElseThrow().change();
+        return today.cost().inclusive().stream()
+                .filter(cost -> comparison.edits().methods().containsKey(MethodCost.keyOf(cost))
+                        || (suspect.kind() == CodeChange.Kind.DECLARATION
+                                && cost.method()
+                                        .className()
+                                        .equals(suspect.key().className())))
+                .anyMatch(cost -> !reached.contains(cost.method())
+                        && 2 * cost.instructions() > today.cost().ownInAllRuns().instructions());
     }
 }

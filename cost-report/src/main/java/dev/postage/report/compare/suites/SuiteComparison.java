@@ -66,7 +66,7 @@ public record SuiteComparison(
                     suite.getKey(),
                     suite.getValue(),
                     suite.getValue().code().files().testsFrom(unchangedFiles));
-            first.add(new Recount.Case(suite.getKey(), judge, judge.judge(Rerun.NONE), row -> true));
+            first.add(new Recount.Case(suite.getKey(), judge, judge.judge(new Rerun.NotTried()), row -> true));
         }
         Map<String, JudgedSuite> verdicts =
                 settle(first, new Recount(earlier, later, before, now, findings.notes()), findings);
@@ -105,6 +105,17 @@ public record SuiteComparison(
             (fails ? findings.notes() : findings.background())
                     .add("Tests were edited, so their version at " + base + " was counted on both sides: "
                             + PlainText.abridged(decided, "; ", MAX_NAMED, "test") + ".");
+        }
+        List<String> open = verdicts.values().stream()
+                .flatMap(verdict -> verdict.tests().stream())
+                .filter(row -> row.editedGrowth().isPresent())
+                .map(row -> ShortNames.withoutPackage(TestCost.nameOf(row.cost().method())))
+                .toList();
+        if (!open.isEmpty()) {
+            findings.notes()
+                    .add("The tests of " + base
+                            + " cannot decide this, because they do not run on the new code, or miss its new work: "
+                            + PlainText.abridged(open, "; ", 1, "test") + ".");
         }
         return verdicts;
     }

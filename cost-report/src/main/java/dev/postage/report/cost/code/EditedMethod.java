@@ -12,13 +12,15 @@ import java.util.Set;
  * @param lines the numbers of its lines that have code
  * @param changedLines those whose code is new in its class
  * @param kept the callees whose result it stores or returns
+ * @param onlyInserts whether it has kept all its lines, and the new ones assign nothing
  */
 public record EditedMethod(
         MethodKey key,
         CodeChange change,
         NavigableSet<Integer> lines,
         NavigableSet<Integer> changedLines,
-        Set<String> kept) {
+        Set<String> kept,
+        boolean onlyInserts) {
     /** Whether a line of a class is one of its changed lines. */
     public boolean hasChanged(String className, int line) {
         return changedLines.contains(line) && SourceNames.stable(className).equals(key.className());

@@ -19,6 +19,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** The {@link ChangedMethods} between two builds, as their authors see them: with their lambdas and changed lines. */
 public final class Edits {
@@ -184,8 +188,49 @@ public final class Edits {
                     .add(type.name());
             methods.putIfAbsent(
                     SourceNames.stable(key),
-                    new EditedMethod(SourceNames.stable(key), whole, lines, changed, kept.get(owner)));
+                    new EditedMethod(
+                            SourceNames.stable(key),
+                            whole,
+                            lines,
+                            changed,
+                            kept.get(owner),
+                            inClass.stream()
+                                    .filter(each -> owners.of(
+                                                    each.key().name(),
+                                                    each.key().descriptor())
+                                            .equals(owner))
+                                    .allMatch(each -> onlyInserts(type, each, changed))));
         }
+    }
+
+    private boolean onlyInserts(CompiledClass type, CodeChange change, Set<Integer> newLines) {
+        int index = type.methods().stream().map(MethodCode::key).toList().indexOf(change.key());
+        MethodCode method = type.methods().get(index);
+        List<String> rest = method.lines().stream()
+                .filter(line -> !newLines.contains(line.number()))
+                .map(MethodCode.SourceLine::token)
+                .toList();
+        return !newLines.isEmpty()
+                && saved.getOrDefault(type.name(), List.of()).stream()
+                        .anyMatch(
+                                old -> old.hasNameOf(method) && old.lineTokens().equals(rest))
+                && !assigns(type.parse().methods.get(index), newLines);
+    }
+
+    private static boolean assigns(MethodNode method, Set<Integer> lines) {
+        int line = 0;
+        for (AbstractInsnNode instruction : method.instructions) {
+            int opcode = instruction.getOpcode();
+            if (instruction instanceof LineNumberNode start) {
+                line = start.line;
+            } else if (lines.contains(line)
+                    && ((opcode >= Opcodes.ISTORE && opcode <= Opcodes.SASTORE)
+                            || Set.of(Opcodes.IINC, Opcodes.PUTFIELD, Opcodes.PUTSTATIC)
+                                    .contains(opcode))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A line that has only moved to another method of the class is not new. */

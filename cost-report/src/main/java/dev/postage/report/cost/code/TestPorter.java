@@ -145,12 +145,21 @@ public final class TestPorter {
     }
 
     private boolean isTest(String className, MethodNode method) {
-        return annotations(method)
-                        .anyMatch(each -> TEST_ANNOTATION.matcher(each.desc).matches())
+        return annotations(method).anyMatch(each -> marksTest(each, new HashSet<>()))
                 || (method.name.startsWith("test")
                         && method.desc.equals("()V")
                         && (method.access & Opcodes.ACC_PUBLIC) != 0
                         && lineage(className).anyMatch(type -> "junit/framework/TestCase".equals(type.superName)));
+    }
+
+    /** Follows the project's composed annotations, which may annotate each other. */
+    private boolean marksTest(AnnotationNode annotation, Set<String> seen) {
+        return TEST_ANNOTATION.matcher(annotation.desc).matches()
+                || (seen.add(annotation.desc)
+                        && lineage(annotation.desc.substring(1, annotation.desc.length() - 1))
+                                .flatMap(type -> Stream.ofNullable(type.visibleAnnotations))
+                                .flatMap(List::stream)
+                                .anyMatch(each -> marksTest(each, seen)));
     }
 
     /** Spock keeps the name of a feature in an annotation. */

@@ -124,6 +124,18 @@ public record TestCost(
         return new TestCost(method, jvmName, thrown, first, Optional.empty(), details, row);
     }
 
+    /** The same row with one later run, which has the maximum of each metric. */
+    public TestCost onlyCostliestLaterRun() {
+        return new TestCost(
+                method,
+                jvmName,
+                thrown,
+                first,
+                later.map(RunCosts::highest).map(most -> new RunCosts(1, most, most, most)),
+                details,
+                row);
+    }
+
     /** The phase that stands in for the requested one: a test without later runs has only a cold cost. */
     public Phase available(Phase requested) {
         return later.isPresent() ? requested : Phase.COLD;

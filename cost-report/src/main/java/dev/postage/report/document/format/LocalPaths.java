@@ -18,8 +18,8 @@ public final class LocalPaths {
     /** An entity ends in a semicolon, which otherwise ends a path. */
     private static final String NAME = "(?:(?!&#92;)&#[0-9]++;|[^\\s/\\\\`<|'\"():;,&])++";
 
-    /** Lines to paste, accept lines in a sentence, and the paths of requests and URLs. */
-    private static final String KEPT = "(?ms:^```text$.*?^```$)|Postage-Accept: [^%\\n]*+"
+    /** Lines to paste, accept lines in a sentence, string arguments in code, and the paths of requests and URLs. */
+    private static final String KEPT = "(?ms:^```text$.*?^```$)|Postage-Accept: [^%\\n]*+|\\w\\((?:\"|&#34;)/\\S*+"
             + "|\\b(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE) /\\S*+|\\b(?!file:)\\w++://[^\\s`<]*+";
 
     /** After anything else, such as the brace of a variable, a slash continues a longer name. */

@@ -101,7 +101,8 @@ final class ReportSummary {
     static String verdictCounts(ReportDocument report) {
         List<String> parts = new ArrayList<>();
         // beside ordinary tests, a failure may be that of a test or a module
-        boolean withTests = ReportSections.comparesCommits(report);
+        boolean withTests = ReportSections.comparesCommits(report)
+                || report.suites().stream().anyMatch(suite -> suite.lines().isPresent());
         if (withTests && !report.failed().isEmpty()) {
             parts.add(PlainText.counted(report.failed().size(), "failure"));
         }

@@ -59,7 +59,13 @@ public record ChangedMethodWords(ChangedMethod method) {
 
     /** A number on both sides, such as {@code 3 -> 33}; only once if it is the same, or if one side made no call. */
     public static String bothSides(ChangedMethod.Compared cost, Function<ChangedMethod.Totals, String> number) {
-        return Stream.concat(cost.before().or(cost::uncompared).stream(), Stream.of(cost.after()))
+        // a fall may only mean that a large test is gone
+        Optional<ChangedMethod.Totals> earlier = cost.before()
+                .or(() -> cost.uncompared()
+                        .filter(old -> old.instructions() / Math.max(1, old.calls())
+                                <= cost.after().instructions()
+                                        / Math.max(1, cost.after().calls())));
+        return Stream.concat(earlier.stream(), Stream.of(cost.after()))
                 .filter(side -> side.calls() > 0)
                 .map(number)
                 .distinct()

@@ -67,7 +67,7 @@ public record SuiteGate(
         Optional<SavedSuite> recorded = baselineFor(suite);
         Rerun second = recorded.flatMap(saved -> rerun.map(saved::comparable))
                 .map(Rerun::of)
-                .orElse(Rerun.NONE);
+                .orElse(new Rerun.NotTried());
         return judge(suite, recorded, second, Base.SAVED);
     }
 
@@ -220,7 +220,7 @@ public record SuiteGate(
         JudgedSuite checked = new SuiteJudge(earlier, given).judge(saved.comparable(suite));
         return checked.isCompared()
                 ? RenewalPlanner.plan(
-                        saved, suite, new GateRule(saved, strictly, Rerun.NONE, Base.SAVED).apply(checked))
+                        saved, suite, new GateRule(saved, strictly, new Rerun.NotTried(), Base.SAVED).apply(checked))
                 : Renewal.complete(strictly);
     }
 

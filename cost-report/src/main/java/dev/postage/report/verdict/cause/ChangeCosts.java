@@ -14,9 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 
 /** Measures the changed methods and libraries in a row, against the base commit or else against the saved totals. */
 final class ChangeCosts {
+    /** Calls that, by their names, change nothing. Any other may be cheap itself but costly for others, like {@code clear}. */
+    private static final Pattern CHECK =
+            Pattern.compile(".*#((require|check|assert|not|non|is|has)[A-Z]\\w*|size|length)");
+
     private final SuiteChanges changes;
     private final Base base;
     private final MethodTotals totals;
@@ -72,6 +77,21 @@ final class ChangeCosts {
                 before,
                 MethodTotals.callFactor(before, now.total()),
                 loopsLonger || costlyCall);
+    }
+
+    /** Whether a method has only gained a cheap check, such as one for null, which cannot be why it costs more. */
+    boolean onlyChecks(ChangeCost cost) {
+        EditedMethod edited = base instanceof BaseCommit commit
+                ? commit.edits().get(cost.change().key())
+                : null;
+        return edited != null
+                && edited.onlyInserts()
+                && cost.now().sites().entrySet().stream()
+                        .filter(site ->
+                                edited.changedLines().contains(site.getKey().line()))
+                        .allMatch(site -> CHECK.matcher(site.getKey().callee()).matches()
+                                && 20 * site.getValue().instructions()
+                                        < cost.growth().instructions());
     }
 
     /** The instructions of a method, without those of its calls on unchanged lines. */

@@ -110,9 +110,9 @@ public final class MeasuredRules implements CauseFinder {
                 List.of());
     }
 
-    /** Empty unless the row does other work than at the base, and a change outside the tests can explain its growth too. */
+    /** The growth of an edited test, or of a request that one may send; empty if only changes in the tests can explain it. */
     public Optional<EditedGrowth> editedGrowth(OwnGrowth row) {
-        boolean otherWork = row.isRequest() ? requests.hasEditedClients(row) : changes.isEdited(row);
+        boolean otherWork = !row.isRequest() || requests.hasEditedClients(row);
         if (row.grown().isEmpty()
                 || !otherWork
                 || changes.isRepaired(row)
@@ -120,7 +120,7 @@ public final class MeasuredRules implements CauseFinder {
             return Optional.empty();
         }
         LimitCheck worst = Severity.ranked(row.grown()).get(0);
-        List<ChangeCost> inRow = costs.in(row);
+        List<ChangeCost> inRow = withoutChecks(row);
         return GrowthShares.attribute(row, inRow, Optional.empty())
                 .map(Attribution::cause)
                 .or(() -> changes.suspectsOf(row, true).stream().findFirst())
@@ -159,7 +159,7 @@ public final class MeasuredRules implements CauseFinder {
 
     /** The methods of a request inside a test are measured in that test, so the request shares its cause. */
     private Case measure(OwnGrowth row, GrowthSize size, CauseList ofTests) {
-        List<ChangeCost> inRow = costs.in(row);
+        List<ChangeCost> inRow = withoutChecks(row);
         Optional<CodeChange> unmeasured = changes.unmeasuredIn(row);
         Optional<Attribution> cause = GrowthShares.attribute(row, inRow, unmeasured)
                 .or(() -> GrowthShares.attribute(
@@ -169,6 +169,22 @@ public final class MeasuredRules implements CauseFinder {
             cause = ofTests.measuredAmong(changes.ranBy(row));
         }
         return new Case(row, size, inRow, cause);
+    }
+
+    /** The measured changes, without those that only add a check, as long as any other change is linked to the row. */
+    private List<ChangeCost> withoutChecks(OwnGrowth row) {
+        List<ChangeCost> all = costs.in(row);
+        List<CodeChange> checks = checksAmong(all);
+        return checks.containsAll(changes.suspectsOf(row, false))
+                ? all
+                : all.stream().filter(cost -> !checks.contains(cost.change())).toList();
+    }
+
+    private List<CodeChange> checksAmong(List<ChangeCost> measured) {
+        return measured.stream()
+                .filter(costs::onlyChecks)
+                .map(ChangeCost::change)
+                .toList();
     }
 
     /** Names the first of the suspects, none of which is known to account for the growth. */
@@ -258,10 +274,13 @@ public final class MeasuredRules implements CauseFinder {
     /** Until the row has been counted again, its failure is provisional. */
     private Optional<Decision> elsewhereBetweenCommits(Case measured) {
         OwnGrowth row = measured.row();
-        List<CodeChange> suspects = changes.suspectsOf(row, measured.size().isRepeatableIn(row));
+        List<CodeChange> suspects = changes.suspectsOf(row, measured.size().isRepeatableIn(row)).stream()
+                .sorted(Comparator.comparing(checksAmong(costs.in(row))::contains))
+                .toList();
         boolean unknown = changes.reach().ranUnknownCode(row, changes.baseline().code());
         return waiveIf(suspects.isEmpty() && !unknown, Waiver.SAME_CODE)
                 .or(() -> waiveIf(measured.size() == GrowthSize.SMALL && !strict, Waiver.UNMEASURED))
+                .or(() -> waiveIf(changes.isRecompiled(row) && !mayHaveGrownInMainCode(row), Waiver.UNMEASURED))
                 .or(() -> waiveIf(rerun.missed(row.test()), Waiver.NOT_RECOUNTED))
                 .or(() -> blameLikeliest(measured, suspects));
     }
@@ -283,6 +302,15 @@ public final class MeasuredRules implements CauseFinder {
                 ? !grewInTestCode(row)
                 : (strict && rerun.covers(row.test())) || hasUnmeasuredChange(row);
         return waiveIf(!counts, Waiver.UNMEASURED).or(() -> blameLikeliest(measured, suspects));
+    }
+
+    /** A test that inlines a larger constant of the main code may merely build a larger input. */
+    private boolean mayHaveGrownInMainCode(OwnGrowth row) {
+        Counts main = row.test().cost().costsOf(method -> !testCode.contains(method)).values().stream()
+                .map(MethodCost::basis)
+                .reduce(Counts.ZERO, Counts::plus);
+        return row.grown().stream()
+                .anyMatch(check -> check.limit().measure().id().of(main) >= row.totalGrowth(check) / 2);
     }
 
     /** Whether the growth must be in the test code, because all other code costs less than half of it. */

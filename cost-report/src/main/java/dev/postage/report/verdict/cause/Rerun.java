@@ -17,8 +17,6 @@ import java.util.stream.Collectors;
 
 /** A second run of some or all rows. A regression shows in every run, so a default limit must break in both. */
 public sealed interface Rerun {
-    Rerun NONE = new NotTried();
-
     /** A second run of today's code, which is compared with the same baseline. */
     static Rerun of(SuiteCost now) {
         return new OfSameCode(rowsOf(now), now.metrics());

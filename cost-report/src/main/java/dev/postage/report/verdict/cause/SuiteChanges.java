@@ -14,6 +14,7 @@ import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Waiver;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class SuiteChanges {
     private final SuiteCost now;
     private final List<CodeChange> code;
     private final ChangeReach reach;
+    private final Set<String> recompiled = new HashSet<>();
 
     /** The changed resources, each with the classes that name it. */
     private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
@@ -57,8 +59,12 @@ public final class SuiteChanges {
                     .forEach(all::add);
         }
         if (base instanceof BaseCommit commit) {
-            all.removeIf(change -> change.ofTests()
-                    && commit.sameSource().contains(change.key().className()));
+            all.stream()
+                    .filter(CodeChange::ofTests)
+                    .map(change -> change.key().className())
+                    .filter(commit.sameSource()::contains)
+                    .forEach(recompiled::add);
+            all.removeIf(change -> recompiled.contains(change.key().className()));
         }
         return all;
     }
@@ -166,6 +172,11 @@ public final class SuiteChanges {
     /** Whether any such change is in the test code, or the row's data has changed. */
     public boolean isEdited(OwnGrowth row) {
         return reaching(row).stream().anyMatch(CodeChange::ofTests) || hasOtherData(row);
+    }
+
+    /** Whether the row ran a test class that has other bytecode from the same source. */
+    boolean isRecompiled(OwnGrowth row) {
+        return row.code().map(MethodKey::className).anyMatch(recompiled::contains);
     }
 
     public boolean isRepaired(OwnGrowth row) {

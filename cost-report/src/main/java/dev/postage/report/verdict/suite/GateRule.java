@@ -2,8 +2,9 @@ package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
@@ -25,6 +26,7 @@ import dev.postage.report.verdict.legacy.LegacyRules;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -59,8 +61,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
                 ? new MeasuredRules(changes, marked, base, rerun, strict)
                 : new LegacyRules(changes, checked);
         if (rules instanceof MeasuredRules measured) {
-            marked = marked.map(
-                    row -> withEditedGrowth(row, measured, checked.cost().metrics()));
+            marked = marked.map(row -> withEditedGrowth(row, measured, checked.cost()));
         }
         JudgedSuite notable = strict ? marked : marked.map(this::withoutTrifles);
         JudgedSuite small = rules.explain(notable.map(rerun::clear), GrowthSize.SMALL);
@@ -73,19 +74,21 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
         return strict ? failOnBoth(large, small) : failOnLarge(large, small);
     }
 
-    /** New arguments can dilute the mean of the later runs, or be the only later runs, so the first one counts too. */
-    private JudgedTest withEditedGrowth(JudgedTest row, MeasuredRules rules, List<MetricId> metrics) {
+    /** New arguments can dilute the mean of the later runs, or be the only later runs, so other figures count too. */
+    private JudgedTest withEditedGrowth(JudgedTest row, MeasuredRules rules, SuiteCost suite) {
         boolean otherRuns = row.runsBefore() != row.cost().allRuns().runs();
-        if (!row.edited() && !otherRuns && !row.cost().row().isRequest()) {
+        if (!row.edited()
+                && !(otherRuns && baseline.hasOtherData(row.cost(), suite))
+                && !row.cost().row().isRequest()) {
             return row;
         }
         List<Limit> limits = row.checks().stream().map(LimitCheck::limit).toList();
-        return (otherRuns ? Stream.of(row.cost(), row.cost().onlyFirstRuns()) : Stream.of(row.cost()))
-                .map(cost -> new JudgedTest(
-                                cost, row.firstBefore(), row.laterBefore().or(row::firstBefore), List.of())
-                        .checked(limits))
+        JudgedTest mean =
+                new JudgedTest(row.cost(), row.firstBefore(), row.laterBefore().or(row::firstBefore), List.of());
+        return Stream.concat(Stream.of(mean), otherRuns ? singleRuns(mean) : Stream.empty())
+                .map(part -> part.checked(limits))
                 .filter(JudgedTest::comparesOwnCost)
-                .flatMap(part -> Stream.of(WideLimits.check(part, metrics, baseline.format()), part)
+                .flatMap(part -> Stream.of(WideLimits.check(part, suite.metrics(), baseline.format()), part)
                         .limit(strict ? 2 : 1))
                 .map(part -> new OwnGrowth(
                         part,
@@ -96,6 +99,14 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
                 .findFirst()
                 .map(row::with)
                 .orElse(row);
+    }
+
+    /** The first run, and the costliest later one against all those of the base, which has no maximum. */
+    private static Stream<JudgedTest> singleRuns(JudgedTest row) {
+        Optional<SavedSuite.Entry> together = row.laterBefore()
+                .map(entry -> entry.adjusted(entry.own().map(total -> total * (entry.runs() - 1)), Counts.ZERO));
+        return Stream.of(row.cost().onlyFirstRuns(), row.cost().onlyCostliestLaterRun())
+                .map(cost -> new JudgedTest(cost, row.firstBefore(), together, List.of()));
     }
 
     /** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */

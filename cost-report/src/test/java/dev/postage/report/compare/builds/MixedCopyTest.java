@@ -37,6 +37,19 @@ final class MixedCopyTest {
     }
 
     @Test
+    void bringsBackNoScenarioOrSuiteMemberThatIsGone() throws IOException {
+        write("old/src/test/grows.feature", "Scenario: Tea");
+        write("new/src/test/grows.feature", "Scenario: Tea\nScenario: Milk");
+        write("old/src/test/shrinks.feature", "Scenario: Tea\nScenario Outline: Wipe");
+        write("new/src/test/shrinks.feature", "Scenario: Tea");
+        write("old/src/test/suite.xml", "<suite name='all'>\n<class name='Wipe'/>");
+        write("new/src/test/suite.xml", "<suite name='all'>");
+
+        assertThat(mix())
+                .containsExactly("src/test/grows.feature Scenario: Tea", "src/test/suite.xml <suite name='all'>");
+    }
+
+    @Test
     void writesNothingThroughALink() throws IOException {
         Path outside = Files.createDirectory(folder.resolve("outside"));
         write("old/src/test/resources/items.txt", "old");

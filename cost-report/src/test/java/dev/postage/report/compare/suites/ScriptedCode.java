@@ -15,7 +15,7 @@ import org.objectweb.asm.Opcodes;
  * One version of the main code: the class {@code Cart} with the methods {@code m0} to {@code m5}, and {@code Window},
  * which no test runs.
  *
- * @param changes {@code m0} has other instructions, {@code m0+} a new call, and {@code -m0} is gone; {@code m6} is new;
+ * @param changes {@code m0} has other instructions, {@code m0+} a new call, {@code m0?} a new line with only a call, and {@code -m0} is gone; {@code m6} is new;
  *     {@code Cart} or {@code Window} has another declaration; {@code jars} are upgraded; {@code app.yml} is edited,
  *     {@code -app.yml} deleted and {@code ?app.yml} never read; {@code new.sql} is added
  */
@@ -33,7 +33,12 @@ record ScriptedCode(Set<String> changes) {
         for (int method = 0; method < (changes.contains("m6") ? 7 : 6); method++) {
             String name = "m" + method;
             if (!changes.contains("-" + name)) {
-                declare(cart, name, changes.contains(name) ? "other " + name : name, changes.contains(name + "+"));
+                declare(
+                        cart,
+                        name,
+                        changes.contains(name) ? "other " + name : name,
+                        changes.contains(name + "+"),
+                        changes.contains(name + "?"));
             }
         }
         return Map.of(
@@ -47,7 +52,7 @@ record ScriptedCode(Set<String> changes) {
         ClassWriter type = type(test.className(), test.sourceFile(), false);
         // classes of the same shape would look renamed
         type.visitField(0, test.name(), "I", null, null);
-        declare(type, "runs", test.name() + (test.is("edited") || test.is("recompiled")), false);
+        declare(type, "runs", test.name() + (test.is("edited") || test.is("recompiled")), false, false);
         return type.toByteArray();
     }
 
@@ -71,11 +76,17 @@ record ScriptedCode(Set<String> changes) {
         return type;
     }
 
-    private static void declare(ClassWriter type, String name, String constant, boolean calls) {
+    private static void declare(ClassWriter type, String name, String constant, boolean calls, boolean checks) {
         MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, name, "()V", null, null);
         Label start = new Label();
         method.visitLabel(start);
         method.visitLineNumber(lineOf(name), start);
+        if (checks) {
+            method.visitMethodInsn(Opcodes.INVOKESTATIC, "Text", "checkValue", "()V", false);
+            Label next = new Label();
+            method.visitLabel(next);
+            method.visitLineNumber(99, next);
+        }
         method.visitLdcInsn(constant);
         if (calls) {
             method.visitMethodInsn(Opcodes.INVOKESTATIC, "Text", "match", "()V", false);

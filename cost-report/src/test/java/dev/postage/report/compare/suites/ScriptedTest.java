@@ -31,14 +31,14 @@ import java.util.stream.Stream;
  *   <li>{@code m0>m1x10=7000}: what {@code m0} spends in direct calls on an unchanged line; {@code >>} on its changed one
  *   <li>{@code own=N}: the instructions of each method itself; {@code json-bind=N} and {@code json-api=N}: those of a jar
  *   <li>{@code objects=N}, {@code bytes=N}: what the test and its last method allocate
- *   <li>{@code once=N}: further one-time work; {@code runs=N}: how often it runs
+ *   <li>{@code once=N}: further one-time work; {@code runs=N}: how often it runs; {@code peak=N}: its costliest run
  *   <li>{@code edited}; {@code recompiled}, with the same source; {@code nested}, in the class {@code A$Inner}
  *   <li>{@code fails}, {@code hangs}, {@code skipped}, {@code retried}, {@code lost}: how it ends
  * </ul>
  */
 record ScriptedTest(String name, Map<String, Long> words) {
     private static final Cost NONE = new Cost(0, 0, 0);
-    private static final Pattern CALL = Pattern.compile("(m\\d)(?:(>+)([a-w\\d]+))?(?:x(\\d+))?");
+    private static final Pattern CALL = Pattern.compile("(m\\d)(?:(>+)([A-Za-w\\d]+))?(?:x(\\d+))?");
 
     /** Semicolons separate the tests. */
     static List<ScriptedTest> parseAll(String run) {
@@ -104,7 +104,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 first,
                 times.apply(runs() - 1),
                 later,
-                later);
+                is("peak") ? new Cost(number("peak"), 0, 0) : later);
     }
 
     /** @param index gives each unit of code its number in the counts file */

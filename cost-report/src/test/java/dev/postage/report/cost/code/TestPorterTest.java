@@ -28,8 +28,9 @@ final class TestPorterTest {
     private static final String TESTS = """
     import org.junit.jupiter.api.*;
     abstract class Shared { @Test void inherited() {} @BeforeEach void setUp() {} }
-    class A extends Shared { @Test void adds() { Till.add("tea"); } @Test void empties() {} }
+    class A extends Shared { @Test void adds() { Till.add("tea"); } @Manual void empties() {} }
     class B extends Shared {}
+            @Test @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME) @interface Manual {}
     """;
 
     @TempDir

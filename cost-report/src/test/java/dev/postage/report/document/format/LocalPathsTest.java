@@ -34,6 +34,7 @@ final class LocalPathsTest {
             strings = {
                 "Postage-Accept: /srv/app/a +5%",
                 "POST /srv/app/a",
+                "get(\"/srv/app/a\")",
                 "http://srv/app/a",
                 "https://shop?next=/srv/app/a",
                 "/{id}/srv/app/a",
