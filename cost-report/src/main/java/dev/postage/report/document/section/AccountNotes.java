@@ -122,10 +122,9 @@ final class AccountNotes {
                 .map(CauseFormatter::name)
                 .map(ShortNames::withoutPackage)
                 .toList();
-        String it = methods.size() == 1 ? "it" : "them";
-        String reason = ran.containsAll(methods)
-                ? "the tests that do most of " + (methods.size() == 1 ? "its" : "their") + " work cannot be compared"
-                : "no checked test measured " + it;
+        String reason = methods.stream().anyMatch(ran::contains)
+                ? "no checked test did most of " + (methods.size() == 1 ? "its" : "their") + " work"
+                : "no checked test measured " + (methods.size() == 1 ? "it" : "them");
         return Optional.of("Changed, but NOT CHECKED, because " + reason + ": "
                 + PlainText.abridged(names, "; ", MAX_NAMED, "method") + ".");
     }
@@ -160,7 +159,7 @@ final class AccountNotes {
         missingTests(report).forEach(name -> rows.row().add(Cell.code(name)).text("counts are missing"));
         return new Content()
                 .labelled(
-                        "Changed methods that no checked test measured:",
+                        "Changed methods that checked tests ran too little, or not at all:",
                         new Content()
                                 .items(methods(report).stream().map(Text::code).toList()))
                 .labelled(

@@ -42,6 +42,8 @@ final class MixedCopyTest {
         write("new/src/test/grows.feature", "Scenario: Tea\nScenario: Milk");
         write("old/src/test/shrinks.feature", "Scenario: Tea\nScenario Outline: Wipe");
         write("new/src/test/shrinks.feature", "Scenario: Tea");
+        write("old/src/test/examples.feature", "| wipe |");
+        write("new/src/test/examples.feature", "| tea |");
         write("old/src/test/suite.xml", "<suite name='all'>\n<class name='Wipe'/>");
         write("new/src/test/suite.xml", "<suite name='all'>");
 
