@@ -20,13 +20,36 @@ public final class CountingUnitDetector {
         if (options.unit().isPresent()) {
             return options.unit().get();
         }
-        String how = System.getProperty("java.vm.info", "");
-        if (how.startsWith("interpreted mode")) {
-            return CountingUnit.INSTRUCTIONS;
-        }
-        return how.contains("emulated-client") && intrinsicsOff(VM.getRuntimeArguments())
+        // a JVM can also lack a compiler without any flag
+        boolean noCompiler = System.getProperty("java.vm.info", "").startsWith("interpreted mode");
+        return noCompiler ? CountingUnit.INSTRUCTIONS : ofFlags(VM.getRuntimeArguments());
+    }
+
+    /** @param arguments in the order in which the JVM has read them, including those from files and the environment */
+    static CountingUnit ofFlags(String[] arguments) {
+        boolean interpreted = last(arguments, "-Xint", "-Xmixed", "-Xcomp").equals("-Xint");
+        return interpreted || (usesOnlyC1(arguments) && intrinsicsOff(arguments))
                 ? CountingUnit.INSTRUCTIONS
                 : CountingUnit.OUTSIDE_INTRINSICS;
+    }
+
+    private static boolean usesOnlyC1(String[] arguments) {
+        String mode = last(arguments, "-XX:CompilationMode=");
+        boolean tiered = !last(arguments, "-XX:+TieredCompilation", "-XX:-TieredCompilation")
+                .startsWith("-XX:-");
+        boolean stopsAtC1 = last(arguments, "-XX:TieredStopAtLevel=").endsWith("=1");
+        return mode.endsWith("=quick-only") || (tiered && stopsAtC1 && !mode.contains("=high-only"));
+    }
+
+    /** The last argument with one of these prefixes, which overrides the earlier ones; empty if there is none. */
+    private static String last(String[] arguments, String... prefixes) {
+        String last = "";
+        for (String argument : arguments) {
+            for (String prefix : prefixes) {
+                last = argument.startsWith(prefix) ? argument : last;
+            }
+        }
+        return last;
     }
 
     static boolean intrinsicsOff(String[] arguments) {
