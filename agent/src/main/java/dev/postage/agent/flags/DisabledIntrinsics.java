@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  */
 final class DisabledIntrinsics {
     /** These have no bytecode, or a single {@code return} that the caller counts. The JVM needs some of them. */
-    private static final Pattern NOT_COUNTED =
-            Pattern.compile("_arraycopy|_currentThread|_Object_init|_Continuation_.*|_(Phantom)?Reference_.*");
+    private static final Pattern NOT_COUNTED = Pattern.compile(
+            "_arraycopy|_currentThread|_Object_init|_Continuation_.*|_(Phantom)?Reference_(?!reachabilityFence).*");
 
     /** The interpreter's generic method entries, which either run the method's bytecode or have none to run. */
     private static final Set<String> SHAPES = Set.of(

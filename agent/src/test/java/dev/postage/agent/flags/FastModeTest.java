@@ -45,6 +45,13 @@ final class FastModeTest {
     }
 
     @Test
+    void turnsOffTheOneIntrinsicOfReferenceThatHasBytecode() throws Exception {
+        library("_hashCode\0_getClass\0_Reference_get0\0_Reference_reachabilityFence", "zerolocals");
+        assertThat(FastMode.of(home, NOT_LISTED).intrinsics())
+                .containsExactly("_Reference_reachabilityFence", "_getClass", "_hashCode");
+    }
+
+    @Test
     void saysThatAReleaseNeedsALookWhoseInterpreterReplacesSomethingNew() throws Exception {
         library(NAMES, "zerolocals", "java_lang_String_length");
         assertThatThrownBy(() -> FastMode.of(home, NOT_LISTED))

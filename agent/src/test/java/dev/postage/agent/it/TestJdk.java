@@ -20,8 +20,8 @@ public record TestJdk(int feature, Path home) {
     private static final String VERSION = "JAVA_VERSION=";
     private static final String BUILD = "JAVA_RUNTIME_VERSION=";
 
-    /** The JDK that {@code -Djdk=21} or {@code 25} asks the tests of this run to take, 17 without it. */
-    static TestJdk tested() {
+    /** The JDK that an option such as {@code -Djdk=25} asks the tests of this run to take, 17 without it. */
+    public static TestJdk tested() {
         return of(Integer.getInteger("jdk", 17));
     }
 

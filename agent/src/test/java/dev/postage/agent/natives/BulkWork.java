@@ -1,9 +1,13 @@
 package dev.postage.agent.natives;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetEncoder;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -35,6 +39,8 @@ public final class BulkWork {
     private final Deflater deflater = new Deflater();
     private final MessageDigest[] digests;
     private final Cipher cipher;
+    private final Cipher feedback = Cipher.getInstance("AES/OFB/NoPadding");
+    private final CharsetEncoder[] encoders = {US_ASCII.newEncoder(), ISO_8859_1.newEncoder(), UTF_8.newEncoder()};
 
     /** Keeps the compiler from dropping the calls. */
     public long sum;
@@ -46,6 +52,7 @@ public final class BulkWork {
             MessageDigest.getInstance("MD5"), MessageDigest.getInstance("SHA-256"), MessageDigest.getInstance("SHA-512")
         };
         cipher = Cipher.getInstance("AES/CTR/NoPadding");
+        feedback.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(new byte[16], "AES"), new IvParameterSpec(new byte[16]));
         cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(new byte[16], "AES"), new IvParameterSpec(new byte[16]));
     }
 
@@ -64,6 +71,9 @@ public final class BulkWork {
             work.sumsUp();
             work.digests();
             work.encrypts();
+            work.encryptsOneBlock();
+            work.encodesCharacters();
+            work.copiesWideText();
             work.converts();
             work.encodesBase64();
             work.multiplies();
@@ -149,6 +159,26 @@ public final class BulkWork {
     @Row
     void encrypts() {
         sum += cipher.update(bytes, 0, 160)[0];
+    }
+
+    @Row
+    void encryptsOneBlock() {
+        sum += feedback.update(bytes, 0, 16)[0];
+    }
+
+    @Row
+    void encodesCharacters() {
+        for (CharsetEncoder encoder : encoders) {
+            use(encoder.reset()
+                    .encode(CharBuffer.wrap(chars), ByteBuffer.allocate(1000), true)
+                    .isError());
+        }
+        sum += otherWide.getBytes(ISO_8859_1).length;
+    }
+
+    @Row
+    void copiesWideText() {
+        sum += new String(wide.toCharArray()).length();
     }
 
     @Row

@@ -64,6 +64,7 @@ final class NativeWork {
                     "ensureClassInitialized0",
                     "objectFieldOffset0",
                     "objectFieldOffset1",
+                    "knownObjectFieldOffset0",
                     "throwException" -> BuiltInMetric.WORK_VM_CALL;
             default -> BuiltInMetric.WORK_UNPRICED;
         };

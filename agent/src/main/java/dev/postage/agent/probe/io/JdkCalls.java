@@ -171,7 +171,7 @@ final class JdkCalls {
                 new NativeTable()
                         .with(Operation.OPEN, "open openat")
                         .with(Operation.MKNOD, "mknod")
-                        .with(Operation.STAT, "stat stat2 lstat fstat fstatat statvfs access exists")
+                        .with(Operation.STAT, "stat stat2 lstat fstat fstatat fstatat2 statvfs access exists")
                         .with(Operation.LIST, "opendir fdopendir")
                         .with(Operation.MKDIR, "mkdir")
                         .with(Operation.RENAME, "rename renameat")

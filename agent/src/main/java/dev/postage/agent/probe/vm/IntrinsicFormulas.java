@@ -7,12 +7,17 @@ import static dev.postage.agent.probe.vm.Formula.operand;
 
 import dev.postage.agent.instrument.metric.MetricEmitter.Call;
 import dev.postage.agent.probe.vm.Formula.Argument;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** The uncounted methods of all supported JDKs whose work grows with their input, each with the formula for its bytes. */
+/**
+ * The uncounted methods of all supported JDKs whose work grows with their input, each with the formula for its bytes. If a method
+ * has become the only caller of its intrinsic, as most of those for strings have in JDK 27, the formula stays with that method.
+ */
 final class IntrinsicFormulas {
     private static final String LATIN1 = "java/lang/StringLatin1";
     private static final String UTF16 = "java/lang/StringUTF16";
@@ -30,13 +35,16 @@ final class IntrinsicFormulas {
     /** From then on, {@code hasNegatives} is an ordinary method that calls {@code countPositives}. */
     private static final int FIRST_JDK_THAT_COUNTS_POSITIVES = 19;
 
-    /** Not from {@code Runtime.version()}, whose first call is part of the cost of a program. */
-    private final int jdk = Integer.parseInt(System.getProperty("java.specification.version"));
+    private final int jdk;
+
+    /** The methods, as {@link JdkMethodCheck} names them. A JDK must have one of each inner list. */
+    final List<List<String>> required = new ArrayList<>();
 
     /** By class, and then by name and descriptor. Instance methods start with {@code this.}. */
     private final Map<String, Map<String, Formula>> formulas = new HashMap<>();
 
-    IntrinsicFormulas() {
+    IntrinsicFormulas(int jdk) {
+        this.jdk = jdk;
         searches();
         comparisons();
         conversions();
@@ -56,8 +64,9 @@ final class IntrinsicFormulas {
     }
 
     private void searches() {
-        add(LATIN1, "indexOfChar([BIII)I", search(operand(2), operand(3), constant(1), 1));
-        add(UTF16, "indexOfChar([BIII)I", search(operand(2), operand(3), constant(1), 2));
+        addEither(
+                LATIN1, "indexOfChar([BIII)I", "indexOfChar0([BIII)I", search(operand(2), operand(3), constant(1), 1));
+        addEither(UTF16, "indexOfChar([BIII)I", "indexOfChar0([BIII)I", search(operand(2), operand(3), constant(1), 2));
         substringSearch(LATIN1, "indexOf", 1, 1);
         substringSearch(UTF16, "indexOf", 2, 2);
         substringSearch(UTF16, "indexOfLatin1", 2, 1);
@@ -93,9 +102,10 @@ final class IntrinsicFormulas {
         } else {
             add(CODING, "hasNegatives([BII)Z", new Formula("ascii", "(Z[BII)J", scan));
         }
-        add(CODING, "implEncodeAsciiArray([CI[BII)I", length(RESULT, 2));
-        add(CODING, "implEncodeISOArray([BI[BII)I", length(RESULT, 2));
-        add("sun/nio/cs/ISO_8859_1$Encoder", "implEncodeISOArray([CI[BII)I", length(RESULT, 2));
+        addEither(CODING, "implEncodeAsciiArray([CI[BII)I", "encodeAsciiArray0([CI[BII)I", length(RESULT, 2));
+        addEither(CODING, "implEncodeISOArray([BI[BII)I", "encodeISOArray0([BI[BII)I", length(RESULT, 2));
+        String encoder = "sun/nio/cs/ISO_8859_1$Encoder";
+        addEither(encoder, "implEncodeISOArray([CI[BII)I", "encodeISOArray0([CI[BII)I", length(RESULT, 2));
         add(LATIN1, "inflate([BI[BII)V", length(operand(4), 1));
         add(LATIN1, "inflate([BI[CII)V", length(operand(4), 1));
         add(UTF16, "compress([BI[BII)I", length(operand(4), 2));
@@ -122,8 +132,9 @@ final class IntrinsicFormulas {
         add("java/nio/BufferMismatch", "mismatch(" + buffer + "I" + buffer + "II)I", mismatch(operand(4), width));
         if (jdk >= FIRST_JDK_WITH_INTRINSIC_SORT) {
             String sorter = "java/util/DualPivotQuicksort";
-            add(sorter, "sort(" + array + "II)V", range(operand(1), operand(2), width));
-            add(sorter, "sort(" + array + "III)V", range(operand(2), operand(3), width));
+            required.add(List.of(
+                    put(sorter, "sort(" + array + "II)V", range(operand(1), operand(2), width)),
+                    put(sorter, "sort(" + array + "III)V", range(operand(2), operand(3), width))));
         }
     }
 
@@ -151,7 +162,9 @@ final class IntrinsicFormulas {
 
     private void ciphers() {
         for (String direction : new String[] {"Encrypt", "Decrypt"}) {
-            add(CIPHERS + "AESCrypt", "this.impl" + direction + "Block([BI[BI)V", length(constant(1), AES_BLOCK));
+            String aes = "this.impl" + direction + "Block([BI[BI)V";
+            Formula block = length(constant(1), AES_BLOCK);
+            required.add(List.of(put(CIPHERS + "AESCrypt", aes, block), put(CIPHERS + "AES_Crypt", aes, block)));
             add(CIPHERS + "CipherBlockChaining", "this.impl" + direction + "([BII[BI)I", length(operand(3), 1));
             add(CIPHERS + "ElectronicCodeBook", "this.implECB" + direction + "([BII[BI)I", length(operand(3), 1));
         }
@@ -190,7 +203,17 @@ final class IntrinsicFormulas {
     }
 
     private void add(String owner, String method, Formula formula) {
+        required.add(List.of(put(owner, method, formula)));
+    }
+
+    /** For a method that was renamed. No JDK may have both names, or its bytes would count twice. */
+    private void addEither(String owner, String oldMethod, String newMethod, Formula formula) {
+        required.add(List.of(put(owner, oldMethod, formula), put(owner, newMethod, formula)));
+    }
+
+    private String put(String owner, String method, Formula formula) {
         formulas.putIfAbsent(owner, new HashMap<>());
         formulas.get(owner).put(method, formula);
+        return owner + "#" + method.substring(method.indexOf('.') + 1);
     }
 }

@@ -5,6 +5,7 @@ import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.instrument.metric.Probe;
 import dev.postage.agent.instrument.metric.ProbedClass;
 import dev.postage.agent.instrument.plan.CountingUnit;
+import dev.postage.agent.library.JdkRelease;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ import java.util.Optional;
  * whether or not the JIT compiler has replaced the callee. A call that throws adds nothing.
  */
 public final class IntrinsicProbe implements Probe, MetricEmitter {
-    private final IntrinsicFormulas formulas = new IntrinsicFormulas();
+    private final IntrinsicFormulas formulas = new IntrinsicFormulas(JdkRelease.running());
 
     @Override
     public Optional<MetricEmitter> emitterFor(ProbedClass type) {

@@ -72,7 +72,12 @@ final class JdkNatives {
                 "setScopedValueCache",
                 "sleep",
                 "yield");
-        list("java/lang/VirtualThread", "notifyJvmtiEnd", "notifyJvmtiStart");
+        list(
+                "java/lang/VirtualThread",
+                "notifyJvmtiEnd",
+                "notifyJvmtiStart",
+                "endFirstTransition",
+                "startFinalTransition");
         list("java/lang/reflect/Executable", "getTypeAnnotationBytes0");
         list("java/security/AccessController", "getInheritedAccessControlContext");
         list("java/util/zip/Deflater", "end");

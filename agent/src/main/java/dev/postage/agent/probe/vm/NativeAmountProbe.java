@@ -4,6 +4,7 @@ import dev.postage.agent.instrument.metric.MetricCode;
 import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.instrument.metric.Probe;
 import dev.postage.agent.instrument.metric.ProbedClass;
+import dev.postage.agent.library.JdkRelease;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.MethodVisitor;
@@ -28,6 +29,7 @@ public final class NativeAmountProbe implements Probe, MetricEmitter {
     /** The operand of {@code unsafe.setMemory0(object, offset, bytes, value)}. */
     private static final int BYTES_TO_FILL = 3;
 
+    private final boolean replacesSinh = JdkRelease.running() > 25;
     private final Optional<MetricEmitter> emitter = Optional.of(this);
 
     @Override
@@ -72,7 +74,10 @@ public final class NativeAmountProbe implements Probe, MetricEmitter {
         }
     }
 
-    private static void countFunction(MetricCode code, Call call) {
+    private void countFunction(MetricCode code, Call call) {
+        if (replacesSinh && call.name().equals("sinh")) {
+            code.increment(BuiltInMetric.WORK_MATH);
+        }
         switch (call.name()) {
             case "sin", "cos", "tan", "tanh", "exp", "log", "log10", "pow", "cbrt" ->
                 code.increment(BuiltInMetric.WORK_MATH);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
@@ -22,7 +23,7 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the list of the JDK's natives with the class files of each supported release. */
 @Tag("ci")
@@ -52,7 +53,7 @@ class JdkNativesTest {
     private final List<Member> wronglyNative = new ArrayList<>();
 
     @ParameterizedTest(name = "JDK {0}")
-    @ValueSource(ints = {17, 21, 25})
+    @MethodSource("releases")
     void coversEveryNativeThatAnotherClassCanCall(int release) throws IOException {
         Map<String, String> home =
                 Map.of("java.home", TestJdk.of(release).home().toString());
@@ -68,6 +69,10 @@ class JdkNativesTest {
         assertThat(privateNatives.stream().filter(calledFromOutside::contains))
                 .as("private natives that a nestmate calls")
                 .allMatch(method -> JdkNatives.isSuspect(method.owner(), method.name(), true));
+    }
+
+    static IntStream releases() {
+        return IntStream.of(17, 21, 25, TestJdk.tested().feature()).distinct();
     }
 
     private void readModule(Path module) throws IOException {

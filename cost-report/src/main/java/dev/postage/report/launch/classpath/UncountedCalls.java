@@ -30,6 +30,7 @@ public final class UncountedCalls {
             entry("java.lang.Math.log10(D)D", 17),
             entry("java.lang.Math.pow(DD)D", 17),
             entry("java.lang.Math.sin(D)D", 17),
+            entry("java.lang.Math.sinh(D)D", 26),
             entry("java.lang.Math.sqrt(D)D", 17),
             entry("java.lang.Math.tan(D)D", 17),
             entry("java.lang.Math.tanh(D)D", 25),
