@@ -66,12 +66,19 @@ final class PendingCleanup {
     /** The queue that a finalizer or cleaner thread works on; null for any other thread. */
     private static Object queueOf(Thread thread) throws ReflectiveOperationException {
         if (thread.getClass().getName().equals("java.lang.ref.Finalizer$FinalizerThread")) {
-            Class<?> finalizer = Class.forName("java.lang.ref.Finalizer");
-            return UNSAFE.getReference(finalizer, UNSAFE.staticFieldOffset(finalizer.getDeclaredField("queue")));
+            return staticQueueOf("java.lang.ref.Finalizer");
         }
         Object task = taskOf(thread);
+        if (task != null && task.getClass().getName().equals("java.nio.BufferCleaner$CleaningRunnable")) {
+            return staticQueueOf("java.nio.BufferCleaner");
+        }
         boolean cleans = task != null && task.getClass().getName().equals("jdk.internal.ref.CleanerImpl");
         return cleans ? read(task, task.getClass(), "queue") : null;
+    }
+
+    private static Object staticQueueOf(String className) throws ReflectiveOperationException {
+        Class<?> type = Class.forName(className);
+        return UNSAFE.getReference(type, UNSAFE.staticFieldOffset(type.getDeclaredField("queue")));
     }
 
     private static Object taskOf(Thread thread) {

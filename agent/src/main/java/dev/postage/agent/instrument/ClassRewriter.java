@@ -70,6 +70,9 @@ final class ClassRewriter extends ClassVisitor {
         if (JdkHooks.followsAgent(scan.context().className(), name, descriptor)) {
             return new MutingMethodVisitor(next, CounterCalls.FOR_AGENT);
         }
+        if (JdkHooks.freesBuffers(scan.context().className(), name)) {
+            return new MutingMethodVisitor(next, CounterCalls.COUNTERS);
+        }
         if (scan.deliveries().countsBenchmark()) {
             if (Jmh.isStub(scan.context().className(), name)) {
                 return new BenchmarkStubVisitor(next, name, scan.deliveries().deliversBatches(), facts.nanoTimeCalls);

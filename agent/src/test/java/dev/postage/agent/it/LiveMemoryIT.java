@@ -7,6 +7,7 @@ import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.memory.DroppingBuffers;
 import dev.postage.agent.memory.EndingWhenCollected;
 import dev.postage.agent.memory.LeakingInMain;
 import dev.postage.agent.memory.Littering;
@@ -101,6 +102,18 @@ class LiveMemoryIT {
         assertThat(run.unverified().counts(folder).live().orElseThrow().types())
                 .filteredOn(type -> type.name().equals("[[J"))
                 .allSatisfy(type -> assertThat(type.size().objects()).isLessThan(5));
+    }
+
+    @Test
+    void freesDirectBuffersOnNoThreadThatCountsAsTheProgram() throws IOException {
+        RawCounts counts = new ChildRun(
+                        TestJdk.tested(), List.of(), List.of(), DroppingBuffers.class.getName(), List.of())
+                .counts(folder);
+
+        assertThat(counts.snapshots().get(counts.snapshots().size() - 1).threads())
+                .filteredOn(thread -> !thread.name().matches("main|Reference Handler|Common-Cleaner|DestroyJavaVM"))
+                .allSatisfy(thread ->
+                        assertThat(thread.instructions()).as(thread.name()).isLessThan(1000));
     }
 
     @Test

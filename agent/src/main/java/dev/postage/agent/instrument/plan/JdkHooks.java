@@ -113,6 +113,14 @@ public final class JdkHooks {
                 && descriptor.equals("(Ljava/lang/Module;)V");
     }
 
+    /**
+     * Whether the method is the loop that frees collected direct buffers. Up to JDK 25 the reference handler does that, which reports
+     * leave out by its name. This loop's thread has no name of its own.
+     */
+    public static boolean freesBuffers(String className, String name) {
+        return className.equals("java/nio/BufferCleaner$CleaningRunnable") && name.equals("run");
+    }
+
     /** Whether the method is the {@code Thread} constructor that all others call with the requested stack size. */
     static boolean makesThread(String className, int access, String name, String descriptor) {
         return className.equals("java/lang/Thread")

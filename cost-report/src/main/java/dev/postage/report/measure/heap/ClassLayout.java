@@ -62,7 +62,8 @@ record ClassLayout(String name, Set<String> hierarchy, List<Slot> slots, boolean
     /** Soft references, and the lists through which each cleaner leads to all others. */
     private static boolean isLate(Link link) {
         return link.className().equals(REFERENCE)
-                || (link.className().startsWith("jdk.internal.ref.")
+                || ((link.className().startsWith("jdk.internal.ref.")
+                                || link.className().startsWith("java.nio.BufferCleaner"))
                         && !Set.of("thunk", "action").contains(link.name()));
     }
 }
