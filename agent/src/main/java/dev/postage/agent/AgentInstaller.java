@@ -43,6 +43,7 @@ import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
 import dev.postage.agent.instrument.plan.TestMethods;
+import dev.postage.agent.library.JdkRelease;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.library.handler.WatchedCode;
 import dev.postage.agent.library.request.Hooks;
@@ -117,6 +118,7 @@ final class AgentInstaller {
         OversizedMethods oversized = new OversizedMethods();
         List<Probe> probes = new ArrayList<>(Probes.all());
         probes.add(oversized);
+        probes.add(Probes.jdkCheck(JdkRelease.running(), unit == CountingUnit.OUTSIDE_INTRINSICS));
         SiteRegistry registry = new SiteRegistry(Probes.numbered(probes, options.metrics()));
         Probes.registerItemsIn(registry);
         CoverageLog coverage = new CoverageLog();

@@ -13,6 +13,7 @@ import dev.postage.agent.probe.vm.CopyProbe;
 import dev.postage.agent.probe.vm.DirectMemoryProbe;
 import dev.postage.agent.probe.vm.ExceptionProbe;
 import dev.postage.agent.probe.vm.IntrinsicProbe;
+import dev.postage.agent.probe.vm.JdkMethodCheck;
 import dev.postage.agent.probe.vm.NativeAmountProbe;
 import dev.postage.agent.probe.vm.NativeCallProbe;
 import dev.postage.agent.sites.BuiltInMetric;
@@ -41,6 +42,11 @@ public final class Probes {
                 new NativeAmountProbe(),
                 new DirectMemoryProbe(),
                 new ExceptionProbe());
+    }
+
+    /** Creates the probe that counts nothing, but reports the metrics whose methods this release of the JDK lacks. */
+    public static Probe jdkCheck(int release, boolean outsideIntrinsics) {
+        return new JdkMethodCheck(release, outsideIntrinsics);
     }
 
     /** Lets the probes register items that are only known at run time. Must be called before anything is instrumented. */
