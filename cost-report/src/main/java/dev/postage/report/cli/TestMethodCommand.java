@@ -5,6 +5,7 @@ import dev.postage.report.cli.session.BuildServer;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.TestOutput;
+import dev.postage.report.document.text.UntestedJdk;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -23,7 +24,9 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -45,6 +48,7 @@ final class TestMethodCommand implements Callable<Integer> {
     private final Console console;
     private final TestMeters meters;
     private final InputStream in;
+    private final Set<String> printedWarnings = new HashSet<>();
 
     /** @param in holds the requests */
     TestMethodCommand(Console console, Cleanup cleanup, InputStream in) {
@@ -125,6 +129,7 @@ final class TestMethodCommand implements Callable<Integer> {
                 meter.lastLines().stream().map(annotations::plain).toList());
         TestOutput.settings(result.settings(), !asked.test().settings().isEmpty())
                 .ifPresent(console.out()::println);
+        UntestedJdk.notes(document).stream().filter(printedWarnings::add).forEach(console.out()::println);
         console.out().print(annotations.of(document));
         return document.exitCode();
     }

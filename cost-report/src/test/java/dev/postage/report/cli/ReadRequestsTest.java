@@ -73,6 +73,14 @@ final class ReadRequestsTest extends ReadCommandFixture {
     }
 
     @Test
+    void warnsOnceAboutAnUntestedJdk() throws IOException {
+        ServiceCountsFile counts = service("same").orders(90_000, 20_000, 30_000);
+        counts.conditions.put("java.runtime.version", "99-ea+1");
+
+        assertThat(output(0, counts)).containsOnlyOnce("has not been tested on Java 99");
+    }
+
+    @Test
     void marksTheFailuresOfAListenerAndShortensItsThreads() throws IOException {
         ServiceCountsFile counts = service("same");
         counts.thrown = 2;

@@ -8,6 +8,7 @@ import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.AcceptSections;
 import dev.postage.report.document.section.comparison.ChangeSections;
 import dev.postage.report.document.section.comparison.ChangedMethodSections;
@@ -35,6 +36,7 @@ import dev.postage.report.document.section.suite.SuiteSections;
 import dev.postage.report.document.section.suite.SuiteSummary;
 import dev.postage.report.document.section.table.LimitSections;
 import dev.postage.report.document.section.table.Verbosity;
+import dev.postage.report.document.text.UntestedJdk;
 import dev.postage.report.verdict.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +81,9 @@ public final class ReportSections {
         List<TestedLineSections> tested = TestedLineSections.of(report);
         boolean all = withRest || verbosity.verbose();
         tested.forEach(suite -> sections.addAll(List.of(suite.lines(all, withRest), suite.repeatedStatements(all))));
-        sections.add(Notes.warnings(report).toUntitledSection("Notes", Prominence.FINDING));
+        sections.add(Notes.warnings(report)
+                .items(Tone.WARNING, UntestedJdk.notes(report))
+                .toUntitledSection("Notes", Prominence.FINDING));
         // ahead of the tables, which can use up the room that a comment has for folds
         sections.add(UpgradeSections.jars(report));
         if (!report.hasOnlySuites()) {

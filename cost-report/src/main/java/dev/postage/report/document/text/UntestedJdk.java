@@ -1,0 +1,27 @@
+package dev.postage.report.document.text;
+
+import dev.postage.agent.library.JdkRelease;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.Fingerprint;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The warning that a measured JVM was newer than any that Postage has been tested on. */
+public final class UntestedJdk {
+    private UntestedJdk() {}
+
+    /** One sentence for each such release, however many scenarios and suites ran on it. */
+    public static List<String> notes(ReportDocument report) {
+        return Stream.concat(
+                        report.measured().stream()
+                                .flatMap(row -> report.condition(row, Fingerprint.JAVA_VERSION).stream()),
+                        report.suites().stream()
+                                .map(suite -> suite.conditions().getOrDefault(Fingerprint.JAVA_VERSION, "")))
+                .map(version -> version.split("\\D", 2)[0])
+                .filter(release -> release.matches("\\d{1,9}") && Integer.parseInt(release) > JdkRelease.NEWEST_TESTED)
+                .distinct()
+                .map(release -> "Postage has not been tested on Java " + release + ", only up to Java "
+                        + JdkRelease.NEWEST_TESTED + ", so it may miss some of the JDK's work.")
+                .toList();
+    }
+}
