@@ -1,5 +1,6 @@
 package dev.postage.agent.determinism;
 
+import dev.postage.agent.library.JdkRelease;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -9,6 +10,7 @@ import net.bytebuddy.jar.asm.ClassWriter;
 /** Applies the {@link ConstantPatches} to a class before it is instrumented. Immutable. */
 public final class ConstantPatcher {
     private final List<ConstantPatch> patches;
+    private final int release = JdkRelease.running();
 
     private ConstantPatcher(List<ConstantPatch> patches) {
         this.patches = List.copyOf(patches);
@@ -21,8 +23,11 @@ public final class ConstantPatcher {
 
     /** Initialises the classes that only a miss in the class cache would need, so that it takes none of the program's identity hash codes. */
     public static void initializeRarelyUsed() throws ClassNotFoundException {
-        for (Class<?> type :
-                List.of(PatchingClassVisitor.class, PatchingMethodVisitor.class, IdentitySeedPatch.class)) {
+        for (Class<?> type : List.of(
+                PatchingClassVisitor.class,
+                PatchingMethodVisitor.class,
+                IdentitySeedPatch.class,
+                ConversionOrderPatch.class)) {
             Class.forName(type.getName());
         }
     }
@@ -62,13 +67,14 @@ public final class ConstantPatcher {
                 applicable.add(patch);
             }
         }
-        if (applicable.isEmpty()) {
+        boolean ordersConversions = !patches.isEmpty() && ConversionOrderPatch.appliesTo(className, release);
+        if (applicable.isEmpty() && !ordersConversions) {
             return classFile;
         }
         ClassReader reader = new ClassReader(classFile);
         ClassWriter writer = new ClassWriter(reader, 0);
-        PatchingClassVisitor patched = new PatchingClassVisitor(writer, applicable);
+        PatchingClassVisitor patched = new PatchingClassVisitor(writer, applicable, ordersConversions);
         reader.accept(patched, 0);
-        return patched.replacements() == 0 ? classFile : writer.toByteArray();
+        return patched.replacements() == 0 && !ordersConversions ? classFile : writer.toByteArray();
     }
 }

@@ -9,17 +9,22 @@ import net.bytebuddy.jar.asm.Opcodes;
 /** Applies {@link ConstantPatch}es to the methods of one class, and counts the replacements. */
 final class PatchingClassVisitor extends ClassVisitor {
     private final List<ConstantPatch> patches;
+    private final boolean ordersConversions;
     private int replacements;
 
-    PatchingClassVisitor(ClassVisitor next, List<ConstantPatch> patches) {
+    PatchingClassVisitor(ClassVisitor next, List<ConstantPatch> patches, boolean ordersConversions) {
         super(Opcodes.ASM9, next);
         this.patches = List.copyOf(patches);
+        this.ordersConversions = ordersConversions;
     }
 
     @Override
     public MethodVisitor visitMethod(
             int access, String name, String descriptor, String signature, String[] exceptions) {
         MethodVisitor next = cv.visitMethod(access, name, descriptor, signature, exceptions);
+        if (ordersConversions) {
+            return new ConversionOrderPatch(next);
+        }
         List<ConstantPatch.Source> sources = new ArrayList<>();
         for (ConstantPatch patch : patches) {
             if (patch.appliesToMethod(name)) {
