@@ -3,6 +3,7 @@ package dev.postage.agent;
 import dev.postage.agent.cache.StartupClasses;
 import dev.postage.agent.collect.classes.CoverageLog;
 import dev.postage.agent.collect.process.OtherAgents;
+import dev.postage.agent.library.JdkRelease;
 import dev.postage.agent.runtime.CountingTransformer;
 import dev.postage.agent.startup.AgentClassGuard;
 import dev.postage.agent.startup.OtherAgentLoaders;
@@ -36,6 +37,7 @@ final class LoadedClasses {
             AgentClassGuard.loadAll();
         }
         transformer.warmUp();
+        loadTreeBins();
         for (Class<?> type : instrumentation.getAllLoadedClasses()) {
             if (type.isHidden()) {
                 coverage.hiddenBefore();
@@ -55,6 +57,17 @@ final class LoadedClasses {
             // the first round always includes Object, and so also drops what reflection has cached for any class
             retransform(instrumentation, loaded);
             startup.switchOn();
+        }
+    }
+
+    /**
+     * The JDK records each transformed module in a hash table. With colliding hash codes, as under {@code -XX:hashCode=2}, JDK 27
+     * would need these classes there while it is still loading them. On older releases, loading them early would change costs.
+     */
+    private static void loadTreeBins() throws ClassNotFoundException {
+        if (JdkRelease.running() >= 27) {
+            Class.forName("java.util.concurrent.ConcurrentHashMap$TreeNode", false, null);
+            Class.forName("java.util.concurrent.ConcurrentHashMap$TreeBin", false, null);
         }
     }
 
