@@ -74,6 +74,7 @@ final class FileCases {
             data.readFully(new byte[data.read() + 3]);
             data.getFD().sync();
         }
+        new RandomAccessFile(file, "r").close();
     }
 
     private static void file(File folder) throws IOException {

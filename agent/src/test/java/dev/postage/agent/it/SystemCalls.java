@@ -34,9 +34,8 @@ final class SystemCalls {
             Map.entry("setattr", "chmod fchmod utimes utimensat"),
             Map.entry("mmap", "mmap")));
 
-    /** A call by a thread of a case, or by the carrier of a virtual thread. Others may load classes at any time. */
-    private static final Pattern CALL =
-            Pattern.compile("\\d+<(?:[^>]*:|ForkJoinPool[^>]*)> +(\\w+)\\((.*)\\) += (\\S+).*");
+    /** A call by a thread of a case, or by the carrier of a virtual thread, whose name the JDK shortens. Others may load classes at any time. */
+    private static final Pattern CALL = Pattern.compile("\\d+<(?:[^>]*:|ForkJoi[^>]*)> +(\\w+)\\((.*)\\) += (\\S+).*");
 
     private static final Pattern MARKER = Pattern.compile("/marker-([^\"]*)\"");
     private static final Pattern DESCRIPTOR = Pattern.compile("\\d+<([^>]*)>");

@@ -9,6 +9,7 @@ import dev.postage.agent.boot.PostageSocketTable;
 import dev.postage.agent.instrument.metric.MetricCode;
 import dev.postage.agent.instrument.metric.MetricEmitter.Call;
 import dev.postage.agent.instrument.metric.ProbedClass;
+import dev.postage.agent.library.JdkRelease;
 import dev.postage.agent.library.LiteralMap;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.ClassReader;
@@ -37,6 +38,16 @@ final class JdkCalls {
         addFileChannels();
         addFiles();
         addSockets();
+        if (JdkRelease.running() >= 27) {
+            openForWritingWithoutStat();
+        }
+    }
+
+    /** The system refuses to open a directory for writing, so newer JDKs do not check for one. */
+    private void openForWritingWithoutStat() {
+        byCaller.get("java/io/FileOutputStream").with(Operation.OPEN, "open");
+        byCaller.get(RANDOM_ACCESS).with(new Operation.OpenByMode(), "open");
+        byCallee.get("java/io/FileSystem").with(Operation.OPEN.then(Operation.CLOSE), "createFileExclusively");
     }
 
     /** The effects of the native methods that a class calls; empty if it has none that do I/O. */

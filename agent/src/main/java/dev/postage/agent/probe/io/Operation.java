@@ -68,4 +68,25 @@ final class Operation extends Effect {
         code.pushCounter(metric, item); // condition, counters, slot
         BootCalls.call(code, "countIf", "(Z[JI)V"); // (empty)
     }
+
+    /** {@code RandomAccessFile.open0(name, mode)}, in a JDK that checks for a directory only if the file is opened read-only. */
+    static final class OpenByMode extends Effect {
+        private static final int READ_ONLY = 1;
+
+        @Override
+        void before(MetricCode code, Call call) {
+            code.saveOperands(call);
+            OPEN.before(code, call);
+        }
+
+        @Override
+        void after(MetricCode code, Call call) {
+            if (call.is("open0", "(LLI)V")) {
+                code.pushOperand(2); // mode
+                code.push(READ_ONLY); // mode, mask
+                code.visitor().visitInsn(Opcodes.IAND); // read-only
+                STAT.countIf(code); // (empty)
+            }
+        }
+    }
 }
