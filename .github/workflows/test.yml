@@ -1,4 +1,4 @@
-# Runs every lane of .ci/run --all, tries Postage on Windows and macOS, and checks that users can build it with the newest JDK.
+# Runs every lane of .ci/run --all, tries Postage on Windows and macOS, and checks that users can build it with JDK 25.
 name: test
 on:
   push:
@@ -59,6 +59,7 @@ jobs:
         with:
           path: /root/.m2/repository
           key: maven-${{ matrix.lane }}-${{ hashFiles('**/pom.xml') }}
+      # .ci/run unpacks JDK 21 from Debian, and also JDK 27 for the lane jdk-27.
       - name: Run the lane
         env:
           LANE: ${{ matrix.lane }}

@@ -39,6 +39,7 @@ class StartIT {
 
     /** JDK 24 and later have none. */
     @Tag("not-on-25")
+    @Tag("not-on-27")
     @Test
     void saysThatASecurityManagerDeniesIt() {
         ChildJvm.Ended ended = ended("-Djava.security.manager");

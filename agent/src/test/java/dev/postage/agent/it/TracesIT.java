@@ -73,6 +73,7 @@ class TracesIT {
     @Tag("by-hand")
     @Tag("not-on-21")
     @Tag("not-on-25")
+    @Tag("not-on-27")
     @Test
     void goesOnWhenThreadsAreStopped() throws IOException {
         assertThat(counted(run(PROGRAMS + "StoppingProgram", "300")).out()).isEqualTo("stopped 300\n");

@@ -196,6 +196,24 @@ final class CompareMavenIT {
     }
 
     @Test
+    void failsALongerSearchThatOnlyAnIntrinsicPaysFor() throws Exception {
+        String till = """
+                package tool;
+                class Till {
+                    static final String TEXT = ";" + "a".repeat(200_000) + "!";
+                    static void add() { for (int i = 0; i < 100; i++) TEXT.indexOf(';'); }
+                }
+                """;
+        shop.write("tool/src/main/java/tool/Till.java", till);
+        shop.commit();
+        shop.write("tool/src/main/java/tool/Till.java", till.replace("';'", "'!'"));
+
+        assertThat(shop.compareIn(".").ends(3).out())
+                .contains("Till.add", "bytes processed")
+                .doesNotContain("not been tested");
+    }
+
+    @Test
     void followsARenamedModule() throws Exception {
         shop.test("tool", "test", "BrokenTest", "throw new Error();");
         shop.commit();

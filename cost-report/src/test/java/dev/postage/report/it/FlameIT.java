@@ -95,6 +95,7 @@ final class FlameIT {
     }
 
     @Tag("not-on-25")
+    @Tag("not-on-27")
     @Tag("ci")
     @Test
     void showsEachPathWithWhatItCost() throws Exception {
@@ -154,6 +155,7 @@ final class FlameIT {
 
     /** A lambda that captures something is made by native code, a proxy's array of arguments by bytecode. */
     @Tag("not-on-25")
+    @Tag("not-on-27")
     @Tag("ci")
     @Test
     void namesWhatIsAllocatedAndComparesWithFilesThatDoNot() throws Exception {
