@@ -77,6 +77,9 @@ final class CompareMethodsIT {
             for (int i = 0; i < 100_000; i++) Cart.kept = new int[4];
             """;
 
+    /** Keeps the edited test within its strict limits, so that only the doubling can fail. */
+    private static final String PADDING = "for (int i = 0; i < 100_000; i++) {}";
+
     @TempDir
     private static Path folder;
 
@@ -90,10 +93,10 @@ final class CompareMethodsIT {
         shop.write("app/pom.xml", POM);
         writeCart("$1");
         shop.test("app", "test", "CartTest", TEST);
-        shop.test("app", "test", "EditedTest", "Cart.grows();");
+        shop.test("app", "test", "EditedTest", PADDING + "Cart.grows();");
         shop.commit();
         writeCart("$2");
-        shop.test("app", "test", "EditedTest", "Cart.grows(); Cart.grows();");
+        shop.test("app", "test", "EditedTest", PADDING + "Cart.grows(); Cart.grows();");
         shop.test("app", "test", "NewTest", "Cart.grows(); Cart.wastes(new java.io.FileOutputStream(\"target/out\"));");
         screen = shop.compareIn("app", "--json", "../../r.json", "--markdown", "../../r.md", "-o", "../../r.html")
                 .ends(0)
@@ -123,7 +126,8 @@ final class CompareMethodsIT {
                         Optional.of(new Totals(calls, before, 0, 0)),
                         new Totals(calls, after, 0, 0),
                         name.equals("inner"),
-                        Optional.empty()));
+                        // the edited and the new test make three of its five calls
+                        name.equals("grows") ? Optional.of(new Totals(3, 141, 0, 0)) : Optional.empty()));
     }
 
     @Test
