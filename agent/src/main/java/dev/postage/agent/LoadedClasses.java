@@ -61,8 +61,9 @@ final class LoadedClasses {
     }
 
     /**
-     * The JDK records each transformed module in a hash table. With colliding hash codes, as under {@code -XX:hashCode=2}, JDK 27
-     * would need these classes there while it is still loading them. On older releases, loading them early would change costs.
+     * The JDK records each transformed module in a hash table. With colliding hash codes, as under {@code
+     * -XX:hashCode=2}, JDK 27 would need these classes there while it is still loading them. On older releases, loading
+     * them early would change costs.
      */
     private static void loadTreeBins() throws ClassNotFoundException {
         if (JdkRelease.running() >= 27) {

@@ -4,8 +4,8 @@ import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * Makes a method handle convert its arguments in their own order, instead of that of identity hash codes. Since JDK 27, waiting for
- * a monitor uses up such a code, so timing would decide which code is generated for a reflective call.
+ * Makes a method handle convert its arguments in their own order, instead of that of identity hash codes. Since JDK 27,
+ * waiting for a monitor uses up such a code, so timing would decide which code is generated for a reflective call.
  */
 final class ConversionOrderPatch extends MethodVisitor {
     ConversionOrderPatch(MethodVisitor next) {

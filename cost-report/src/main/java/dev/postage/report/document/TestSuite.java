@@ -99,7 +99,8 @@ public record TestSuite(
      * @param continued present and true in the difference of two snapshots, if the lowest and highest costs may be from before it
      * @param handsOver present and true if it is a test whose cost includes work on other threads
      * @param contributors the changes that visibly add to its growth, if it ran several
-     * @param causeOnlyCalls only in the JSON of earlier releases, whose cause could have all its growth from a contributor
+     * @param causeOnlyCalls only in the JSON of earlier releases, whose cause could have all its growth from a
+     *     contributor
      */
     public record Test(
             String name,

@@ -77,7 +77,8 @@ public record SuiteAccount(
     }
 
     /**
-     * The methods that ran in those rows of its suite that have nothing to be compared with, since they are new or edited.
+     * The methods that ran in those rows of its suite that have nothing to be compared with, since they are new or
+     * edited.
      */
     public Set<MethodKey> measuredCode(JudgedSuite suite) {
         Set<Unchecked> reasons = EnumSet.of(Unchecked.NEW, Unchecked.EDITED, Unchecked.OTHER_DATA);

@@ -114,8 +114,8 @@ public final class JdkHooks {
     }
 
     /**
-     * Whether the method is the loop that frees collected direct buffers. Up to JDK 25 the reference handler does that, which reports
-     * leave out by its name. This loop's thread has no name of its own.
+     * Whether the method is the loop that frees collected direct buffers. Up to JDK 25 the reference handler does that,
+     * which reports leave out by its name. This loop's thread has no name of its own.
      */
     public static boolean freesBuffers(String className, String name) {
         return className.equals("java/nio/BufferCleaner$CleaningRunnable") && name.equals("run");

@@ -69,7 +69,10 @@ final class Operation extends Effect {
         BootCalls.call(code, "countIf", "(Z[JI)V"); // (empty)
     }
 
-    /** {@code RandomAccessFile.open0(name, mode)}, in a JDK that checks for a directory only if the file is opened read-only. */
+    /**
+     * {@code RandomAccessFile.open0(name, mode)}, in a JDK that checks for a directory only if the file is opened
+     * read-only.
+     */
     static final class OpenByMode extends Effect {
         private static final int READ_ONLY = 1;
 

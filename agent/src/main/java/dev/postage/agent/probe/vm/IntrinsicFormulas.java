@@ -15,8 +15,9 @@ import java.util.Optional;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
- * The uncounted methods of all supported JDKs whose work grows with their input, each with the formula for its bytes. If a method
- * has become the only caller of its intrinsic, as most of those for strings have in JDK 27, the formula stays with that method.
+ * The uncounted methods of all supported JDKs whose work grows with their input, each with the formula for its bytes.
+ * If a method has become the only caller of its intrinsic, as most of those for strings have in JDK 27, the formula
+ * stays with that method.
  */
 final class IntrinsicFormulas {
     private static final String LATIN1 = "java/lang/StringLatin1";

@@ -131,7 +131,10 @@ public final class Build {
         return run(tests, step, new SourceLengths(Map.of()));
     }
 
-    /** Runs the tests of a {@link MixedCopy}. One may wait for something that the new code never does, so time is limited. */
+    /**
+     * Runs the tests of a {@link MixedCopy}. One may wait for something that the new code never does, so time is
+     * limited.
+     */
     BuildResult runMixed(TestSelection tests, String step) throws LaunchException, IOException, InterruptedException {
         mixedTimeLimit = Optional.of(longestRun.multipliedBy(3).plusMinutes(1));
         try {

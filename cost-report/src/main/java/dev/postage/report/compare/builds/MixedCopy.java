@@ -22,7 +22,10 @@ record MixedCopy(List<Path> testFolders) {
     private static final Pattern TEST_SOURCE =
             Pattern.compile("(.*/)?src/[^/]+/(java|kotlin|groovy|scala)/.*\\.(java|kt|groovy|scala|aj)");
 
-    /** The lines that name a scenario or example in a feature file, in any language, or a test in a suite file of TestNG. */
+    /**
+     * The lines that name a scenario or example in a feature file, in any language, or a test in a suite file of
+     * TestNG.
+     */
     private static final Pattern SCENARIO = Pattern.compile("[^\\s|#@\":]+( [^\\s\":]+){0,2}:.*|\\|.*");
 
     private static final Pattern IN_SUITE = Pattern.compile(".*<(class|include|package|suite-file) .*");

@@ -19,7 +19,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A private copy of the user's project as it is now. If no commit has the project, all of its files are {@link NewFiles}.
+ * A private copy of the user's project as it is now. If no commit has the project, all of its files are {@link
+ * NewFiles}.
  *
  * @param root the top folder of the copy; that of the included files is the original
  */

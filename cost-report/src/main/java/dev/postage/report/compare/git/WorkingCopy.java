@@ -289,7 +289,10 @@ public final class WorkingCopy {
                 : Optional.empty();
     }
 
-    /** Says which linked files, submodules or Git LFS files the last checkout lacked, and how to get them; empty if it was complete. */
+    /**
+     * Says which linked files, submodules or Git LFS files the last checkout lacked, and how to get them; empty if it
+     * was complete.
+     */
     public Optional<String> missingFiles() {
         List<String> advice = new ArrayList<>(brokenLinks.stream().toList());
         if (!missingSubmodules.isEmpty()) {

@@ -65,7 +65,10 @@ final class ModuleCounts {
                 first.get().outside()));
     }
 
-    /** The rows that ran twice must not look like work outside the tests, so this takes the most that either run did there. */
+    /**
+     * The rows that ran twice must not look like work outside the tests, so this takes the most that either run did
+     * there.
+     */
     private static ProjectCode executed(ProjectCode code, List<SuiteCost> runs, List<TestCost> rows) {
         Map<MethodKey, Long> executed = new HashMap<>();
         for (SuiteCost run : runs) {

@@ -40,7 +40,9 @@ record Recount(SuiteCounter base, SuiteCounter now, SavedSuites before, CountedS
 
     /** Which tests run again. */
     private enum Scope {
-        /** Those of the suspects' classes. That can confirm growth but not clear it, since other tests may prepare it. */
+        /**
+         * Those of the suspects' classes. That can confirm growth but not clear it, since other tests may prepare it.
+         */
         CLASSES,
 
         /** Those that both commits have, so that adding, editing or deleting a test moves no work to another. */

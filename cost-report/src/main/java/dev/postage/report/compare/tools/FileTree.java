@@ -33,7 +33,10 @@ public final class FileTree {
         }
     }
 
-    /** Copies a file, or a folder without its content. As in Git, the copy is writable, and pipes and sockets are left out. */
+    /**
+     * Copies a file, or a folder without its content. As in Git, the copy is writable, and pipes and sockets are left
+     * out.
+     */
     public static void copyEntry(Path from, Path to, LinkOption... options) throws IOException {
         Files.createDirectories(Files.isDirectory(from, options) ? to : to.getParent());
         if (Files.isRegularFile(from, options)) {
@@ -52,7 +55,10 @@ public final class FileTree {
         }
     }
 
-    /** A path and all below it that passes a filter, parents first. Links, and folders that cannot be read, are not entered. */
+    /**
+     * A path and all below it that passes a filter, parents first. Links, and folders that cannot be read, are not
+     * entered.
+     */
     public static List<Path> entries(Path path, Predicate<Path> filter) {
         List<Path> entries = new ArrayList<>(List.of(path));
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {

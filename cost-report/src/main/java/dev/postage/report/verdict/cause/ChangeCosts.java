@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
 
 /** Measures the changed methods and libraries in a row, against the base commit or else against the saved totals. */
 final class ChangeCosts {
-    /** Calls that, by their names, change nothing. Any other may be cheap itself but costly for others, like {@code clear}. */
+    /**
+     * Calls that, by their names, change nothing. Any other may be cheap itself but costly for others, like {@code
+     * clear}.
+     */
     private static final Pattern CHECK =
             Pattern.compile(".*#((require|check|assert|not|non|is|has)[A-Z]\\w*|size|length)");
 

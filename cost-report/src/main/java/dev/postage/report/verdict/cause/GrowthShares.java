@@ -117,8 +117,8 @@ final class GrowthShares {
     }
 
     /**
-     * The growth that a method has only because another one costs more per call. Only direct calls are recorded, but two
-     * methods must also overlap if together they cost more than their row, or if both have all of its growth.
+     * The growth that a method has only because another one costs more per call. Only direct calls are recorded, but
+     * two methods must also overlap if together they cost more than their row, or if both have all of its growth.
      */
     private double inherited(ChangeCost caller, ChangeCost callee) {
         if (caller.isLibrary() || callee.isLibrary() || caller.instructions() <= callee.instructions()) {

@@ -110,7 +110,10 @@ public final class MeasuredRules implements CauseFinder {
                 List.of());
     }
 
-    /** The growth of an edited test, or of a request that one may send; empty if only changes in the tests can explain it. */
+    /**
+     * The growth of an edited test, or of a request that one may send; empty if only changes in the tests can explain
+     * it.
+     */
     public Optional<EditedGrowth> editedGrowth(OwnGrowth row) {
         boolean otherWork = !row.isRequest() || requests.hasEditedClients(row);
         if (row.grown().isEmpty()

@@ -105,7 +105,9 @@ public sealed interface Rerun {
             return rows.containsKey(test.cost().method());
         }
 
-        /** Among other tests, a test pays for other caches on both sides. So only the amount of its growth is compared. */
+        /**
+         * Among other tests, a test pays for other caches on both sides. So only the amount of its growth is compared.
+         */
         @Override
         public boolean keeps(JudgedTest test, LimitCheck check) {
             JudgedTest again = rows.get(test.cost().method());

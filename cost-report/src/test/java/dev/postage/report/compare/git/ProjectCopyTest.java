@@ -38,7 +38,7 @@ final class ProjectCopyTest {
 
     @BeforeEach
     void project() throws Exception {
-        GitShell.run(folder, "mkdir shop shared && touch shop/pom.xml && echo password=made-up-Zq81 > shared/table");
+        GitShell.run(folder, "mkdir shop vendor && touch shop/pom.xml && echo password=made-up-Zq81 > vendor/table");
     }
 
     @AfterEach
@@ -75,7 +75,7 @@ final class ProjectCopyTest {
     @ParameterizedTest
     @ValueSource(strings = {NO_GIT, COMMITTED})
     void namesALinkThatBreaksAndHidesTheSecretsBehindAnIncludedOne(String setup) throws Exception {
-        sh(setup + " && ln -s ../shared rates && ln -s ../shared keys && ln -s nowhere broken");
+        sh(setup + " && ln -s ../vendor rates && ln -s ../vendor keys && ln -s nowhere broken");
         Secrets secrets = Secrets.inEnvironment(Map.of(), folder);
 
         ProjectCopy copy = copy("keys");
@@ -87,7 +87,7 @@ final class ProjectCopyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "*.key", "[", "nothing", "../shared/table", ".."})
+    @ValueSource(strings = {"", "*.key", "[", "nothing", "../vendor/table", ".."})
     void refusesToIncludeNothingWithoutGit(String pattern) {
         assertThatThrownBy(() -> copy(pattern)).hasMessageContaining("matches no ignored");
     }
@@ -103,13 +103,13 @@ final class ProjectCopyTest {
     @Test
     void readsTheRepositoryOfTheProjectsOwner() throws Exception {
         assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
-        sh("cd ../shared && git init -q && git add . && git commit -qm a");
+        sh("cd ../vendor && git init -q && git add . && git commit -qm a");
         sh(
                 COMMITTED
-                        + " && git submodule add -q ../shared && echo .env > .gitignore && touch .env shared/local && chown -R 4321 .");
+                        + " && git submodule add -q ../vendor && echo .env > .gitignore && touch .env vendor/local && chown -R 4321 .");
 
-        assertThat(files(copy("shared/local").root()))
-                .containsExactly(".gitignore", ".gitmodules", "pom.xml", "shared/local", "shared/table");
+        assertThat(files(copy("vendor/local").root()))
+                .containsExactly(".gitignore", ".gitmodules", "pom.xml", "vendor/local", "vendor/table");
     }
 
     @Test
