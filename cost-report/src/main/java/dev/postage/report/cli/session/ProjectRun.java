@@ -65,11 +65,10 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
                                 .orElse(SourceVersion.unknown(file + " was not found, or is in several modules.")))
                 .in(counted.suite());
         if (lines.costliest().isEmpty()) {
-            throw new LaunchException(
-                    counted.failure()
-                            .orElse(
-                                    "the tests ran no lines of the main code that Postage can count."
-                                            + " Check that it is compiled with line numbers, and that the tests do not run with -Xint"));
+            throw new LaunchException(counted.failure()
+                    .orElse("the tests ran no lines of the main code that Postage can count."
+                            + " Check that it is compiled with line numbers,"
+                            + " and that the tests do not run with -Xint"));
         }
         JudgedSuite judged = new SuiteJudge(Optional.empty(), List.of()).judge(counted.suite());
         ReportDocument report = ReportDocument.of(TestSuite.of(judged, false, Optional.of(lines)));

@@ -25,8 +25,9 @@ import org.objectweb.asm.tree.MethodNode;
  * renamed, or whose types were widened.
  */
 public final class TestPorter {
-    private static final Pattern TEST_ANNOTATION = Pattern.compile(
-            ".*/(?!Before|After)\\w*(Test(Factory|Template)?|Theory|FeatureMetadata);|.*/jqwik/api/(Property|Example);");
+    private static final Pattern TEST_ANNOTATION =
+            Pattern.compile(".*/(?!Before|After)\\w*(Test(Factory|Template)?|Theory|FeatureMetadata);"
+                    + "|.*/jqwik/api/(Property|Example);");
 
     private final Edits edits;
     private final Set<MethodKey> executed;
