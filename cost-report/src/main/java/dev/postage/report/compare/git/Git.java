@@ -1,6 +1,7 @@
 package dev.postage.report.compare.git;
 
 import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -63,7 +64,7 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
             // a hook's variables are wrong once it changes folder, so they only serve a working tree without .git
             return found.exitCode() == 0 ? git : git.inheriting("GIT_DIR").inheriting("GIT_WORK_TREE");
         }
-        Path top = top(folder).orElse(folder);
+        Path top = FileTree.nearestWith(".git", folder).orElse(folder);
         if (Stream.of("", "pom.xml", "build.gradle", "build.gradle.kts")
                 .noneMatch(name -> haveSameOwner(folder.resolve(name), top.resolve(".git")))) {
             throw new LaunchException("the repository in " + top
@@ -71,13 +72,6 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
                     + SAFE_DIRECTORY + " " + ShellQuoting.join(List.of(top.toString())));
         }
         return git.with("GIT_DIR", top.resolve(".git").toString()).with("GIT_WORK_TREE", top.toString());
-    }
-
-    /** The nearest folder, from this one upwards, that has a {@code .git}. */
-    static Optional<Path> top(Path folder) {
-        return Stream.iterate(folder, each -> each != null, Path::getParent)
-                .filter(each -> Files.exists(each.resolve(".git")))
-                .findFirst();
     }
 
     private static boolean haveSameOwner(Path one, Path other) {

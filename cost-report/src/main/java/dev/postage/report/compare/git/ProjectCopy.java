@@ -50,7 +50,7 @@ public record ProjectCopy(Path root, IncludedFiles included) {
             if (e.getMessage().contains(Git.SAFE_DIRECTORY)) {
                 throw e;
             }
-            Git.top(directory).ifPresent(any -> notes.accept("copying ignored files too, because " + e.getMessage()));
+            FileTree.nearestWith(".git", directory).ifPresent(any -> notes.accept("copying ignored files too, because " + e.getMessage()));
         }
         Path name = repository.map(WorkingCopy::root).orElse(top).getFileName();
         Path root = Files.createDirectories(scratch.resolve("checkout")).resolve(Objects.toString(name, "project"));

@@ -1,6 +1,7 @@
 package dev.postage.report.compare.git;
 
 import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -156,7 +157,9 @@ public final class WorkingCopy {
     }
 
     private List<Path> untracked(Path folder, List<String> globs) throws LaunchException, InterruptedException {
-        boolean nested = Git.top(folder).filter(top -> !root.startsWith(top)).isPresent();
+        boolean nested = FileTree.nearestWith(".git", folder)
+                .filter(top -> !root.startsWith(top))
+                .isPresent();
         Git git = nested ? Git.at(folder, cleanup) : usersGit.in(folder);
         return git.untracked(Git.words("--", globs)).stream()
                 .map(folder::resolve)

@@ -1,11 +1,11 @@
 package dev.postage.report.compare.tools;
 
+import dev.postage.report.launch.classpath.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A script such as {@code mvnw} or {@code gradlew}, with which a project chooses the version of its build tool.
@@ -16,23 +16,15 @@ public record BuildWrapper(Path script) {
     public static final boolean WINDOWS =
             System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
 
-    /** The nearest script of this name in the folder or above it, up to the root of its Git repository. */
+    /** The nearest script of this name in the folder or above it, within its Git repository or else its build. */
     public static Optional<BuildWrapper> find(Path folder, String name) {
         Path start = folder.toAbsolutePath();
-        Path root = upwards(start)
-                .filter(each -> Files.exists(each.resolve(".git")))
-                .findFirst()
+        Path root = FileTree.nearestWith(".git", start)
+                .or(() -> Project.root(start))
                 .orElse(start);
-        return upwards(start)
-                .takeWhile(each -> each.startsWith(root))
-                .map(each -> each.resolve(name))
-                .filter(Files::isRegularFile)
-                .findFirst()
-                .map(BuildWrapper::new);
-    }
-
-    private static Stream<Path> upwards(Path folder) {
-        return Stream.iterate(folder, each -> each != null, Path::getParent);
+        return FileTree.nearestWith(name, start)
+                .filter(each -> each.startsWith(root))
+                .map(each -> new BuildWrapper(each.resolve(name)));
     }
 
     /** How to start it. A script that was committed from Windows lacks the executable bit. */

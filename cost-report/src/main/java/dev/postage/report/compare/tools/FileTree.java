@@ -15,6 +15,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -94,5 +95,12 @@ public final class FileTree {
                     .sorted()
                     .toList();
         }
+    }
+
+    /** The nearest folder, from this one upwards, that has a file or folder of this name. */
+    public static Optional<Path> nearestWith(String name, Path folder) {
+        return Stream.iterate(folder, each -> each != null, Path::getParent)
+                .filter(each -> Files.exists(each.resolve(name)))
+                .findFirst();
     }
 }
