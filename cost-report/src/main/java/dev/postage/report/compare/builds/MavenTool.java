@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -112,20 +114,34 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
                 // a module that is restored from the cache runs no tests
                 "-Dmaven.build.cache.enabled=false",
                 "-Dmaven.ext.class.path=" + exchange.folder().resolve("extension")));
-        return mavenFor(project).run(words, BuildTool.variables(exchange, "MAVEN_OPTS"), cleanup);
+        Map<String, String> variables = new HashMap<>(BuildTool.variables(exchange, "MAVEN_OPTS"));
+        if (!project.equals(folder) && hasOwnOptions()) {
+            variables.put("MAVEN_BASEDIR", folder.toString());
+        }
+        return mavenFor(project).run(words, variables, cleanup);
     }
 
-    /** A module's own wrapper looks for its files where it is started, so it gets the root's POM as an argument. */
+    /** A module's own wrapper and options need Maven to start in its folder, with the root's POM as an argument. */
     Maven mavenFor(Path project) {
-        List<String> pom = List.of("-f", project.resolve("pom.xml").toString());
-        return BuildWrapper.find(project, Maven.WRAPPER)
-                .map(wrapper -> new Maven(wrapper.command(), project))
-                .or(() -> BuildWrapper.find(folder, Maven.WRAPPER)
-                        .map(wrapper -> new Maven(
-                                Stream.concat(wrapper.command().stream(), pom.stream())
-                                        .toList(),
-                                folder)))
-                .orElseGet(() -> Maven.installed(System.getenv(), project));
+        boolean onlyWrapper = wrapper(project).isEmpty() && wrapper(folder).isPresent();
+        Path start = onlyWrapper || hasOwnOptions() ? folder : project;
+        List<String> command = new ArrayList<>(wrapper(start)
+                .orElseGet(() -> Maven.installed(System.getenv(), start).command()));
+        if (!start.equals(project)) {
+            command.addAll(List.of("-f", project.resolve("pom.xml").toString()));
+        }
+        return new Maven(command, start);
+    }
+
+    /** They may exclude tests. The wrapper of another folder cannot use them, since it needs its own {@code .mvn}. */
+    private boolean hasOwnOptions() {
+        return Files.exists(folder.resolve(".mvn/maven.config"))
+                && (Files.exists(folder.resolve(Maven.WRAPPER))
+                        || wrapper(folder).isEmpty());
+    }
+
+    private static Optional<List<String>> wrapper(Path start) {
+        return BuildWrapper.find(start, Maven.WRAPPER).map(BuildWrapper::command);
     }
 
     @Override

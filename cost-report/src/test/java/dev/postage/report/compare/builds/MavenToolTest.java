@@ -6,6 +6,7 @@ import dev.postage.report.compare.libraries.Maven;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,5 +48,23 @@ final class MavenToolTest {
             assertThat(tool.mavenFor(root).directory()).isEqualTo(root);
             assertThat(tool.mavenFor(root).command()).endsWith(shared.toString());
         }
+    }
+
+    @Test
+    void buildsTheRootWithAModulesOwnOptions(@TempDir Path root) throws Exception {
+        Path module = root.resolve("app");
+        Files.createFile(Files.createDirectories(module.resolve(".mvn")).resolve("maven.config"));
+        BuildExchange exchange = new BuildExchange(root.resolve("exchange"));
+        exchange.reset();
+        try (Cleanup cleanup = new Cleanup()) {
+            MavenTool tool = new MavenTool(module, root, cleanup);
+            assertThat(tool.mavenFor(root).directory()).isEqualTo(module);
+
+            Files.createFile(root.resolve("mvnw"));
+            Files.writeString(module.resolve("mvnw"), "echo \"$MAVEN_BASEDIR $1 $2\" >> calls");
+            tool.run(List.of(), exchange);
+        }
+
+        assertThat(module.resolve("calls")).content().startsWith(module + " -f " + root.resolve("pom.xml"));
     }
 }
