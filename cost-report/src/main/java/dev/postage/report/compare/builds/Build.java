@@ -1,6 +1,7 @@
 package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.git.IncludedFiles;
+import dev.postage.report.compare.git.ProjectCopy;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.XmlFile;
 import dev.postage.report.launch.Cleanup;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
 
 /** The Maven or Gradle build of whichever commit is in a temporary checkout. Not thread-safe. */
 public final class Build {
-    private static final List<String> FILES =
-            List.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
-
     /** An argument whose value could be a secret, which the name of a test is not. */
     private static final Pattern SETTING = Pattern.compile("(?s)(?!-D(it\\.)?test=|--tests=).*=.*");
 
@@ -72,7 +70,7 @@ public final class Build {
 
     /** Whether a folder has a build file of Maven or Gradle. */
     public static boolean isIn(Path folder) {
-        return FILES.stream().map(folder::resolve).anyMatch(Files::isRegularFile);
+        return ProjectCopy.BUILD_FILES.stream().map(folder::resolve).anyMatch(Files::isRegularFile);
     }
 
     /** Keeps the secrets in these files out of all messages and logs. */

@@ -28,7 +28,7 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
     static final int SHA_1_DIGITS = 40;
 
     /** The setting that every error about a repository's owner names, in any language. */
-    static final String SAFE_DIRECTORY = "safe.directory";
+    private static final String SAFE_DIRECTORY = "safe.directory";
 
     /** No hooks, an author for temporary commits, and no side effects on the user's submodules. */
     private static final List<String> SETTINGS = List.of(
@@ -65,13 +65,20 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
             return found.exitCode() == 0 ? git : git.inheriting("GIT_DIR").inheriting("GIT_WORK_TREE");
         }
         Path top = FileTree.nearestWith(".git", folder).orElse(folder);
-        if (Stream.of("", "pom.xml", "build.gradle", "build.gradle.kts")
-                .noneMatch(name -> haveSameOwner(folder.resolve(name), top.resolve(".git")))) {
+        if (belongsToStranger(folder)) {
             throw new LaunchException("the repository in " + top
-                    + " has another owner than this project. If you trust it," + " run: git config --global --add "
+                    + " has another owner than this project. If you trust it, run: git config --global --add "
                     + SAFE_DIRECTORY + " " + ShellQuoting.join(List.of(top.toString())));
         }
         return git.with("GIT_DIR", top.resolve(".git").toString()).with("GIT_WORK_TREE", top.toString());
+    }
+
+    /** Whether a folder is in a repository whose owner owns neither that folder nor a build file in it. */
+    static boolean belongsToStranger(Path folder) {
+        return FileTree.nearestWith(".git", folder)
+                .filter(top -> Stream.concat(Stream.of(""), ProjectCopy.BUILD_FILES.stream())
+                        .noneMatch(name -> haveSameOwner(folder.resolve(name), top.resolve(".git"))))
+                .isPresent();
     }
 
     private static boolean haveSameOwner(Path one, Path other) {

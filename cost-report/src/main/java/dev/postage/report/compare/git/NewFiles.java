@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The files that Git neither tracks nor ignores. Their paths are strings, because {@link Path} rejects
@@ -77,8 +76,7 @@ record NewFiles(Git git, List<Path> outputs, IncludedFiles included) {
     }
 
     private static boolean hasBuildFile(Path root, String folder) {
-        return Stream.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
-                .anyMatch(name -> exists(root, folder + "/" + name));
+        return ProjectCopy.BUILD_FILES.stream().anyMatch(name -> exists(root, folder + "/" + name));
     }
 
     private static boolean exists(Path root, String path) {

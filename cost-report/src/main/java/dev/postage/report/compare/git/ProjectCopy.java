@@ -25,6 +25,10 @@ import java.util.function.Consumer;
  * @param root the top folder of the copy; that of the included files is the original
  */
 public record ProjectCopy(Path root, IncludedFiles included) {
+    /** The files that mark the folder of a Maven or Gradle project. */
+    public static final List<String> BUILD_FILES =
+            List.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
+
     private static final int MAX_NAMED = 3;
 
     /**
@@ -47,10 +51,11 @@ public record ProjectCopy(Path root, IncludedFiles included) {
                 ignored.addAll(found.ignored(top));
             }
         } catch (LaunchException e) {
-            if (e.getMessage().contains(Git.SAFE_DIRECTORY)) {
+            if (Git.belongsToStranger(directory)) {
                 throw e;
             }
-            FileTree.nearestWith(".git", directory).ifPresent(any -> notes.accept("copying ignored files too, because " + e.getMessage()));
+            FileTree.nearestWith(".git", directory)
+                    .ifPresent(any -> notes.accept("copying ignored files too, because " + e.getMessage()));
         }
         Path name = repository.map(WorkingCopy::root).orElse(top).getFileName();
         Path root = Files.createDirectories(scratch.resolve("checkout")).resolve(Objects.toString(name, "project"));

@@ -113,6 +113,22 @@ final class ProjectCopyTest {
     }
 
     @Test
+    void trustsTheOwnerOfAGradleBuildThatOnlyHasSettings() throws Exception {
+        assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
+        sh(COMMITTED + " && git mv pom.xml settings.gradle && chown -R 4321 .git settings.gradle");
+
+        assertThat(files(copy().root())).containsExactly("settings.gradle");
+    }
+
+    @Test
+    void copiesNothingIfGitCannotReadTheRepositoryOfAStranger() throws Exception {
+        assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
+        sh("mkdir .git && chown 4321 .git");
+
+        assertThatThrownBy(this::copy).hasMessageStartingWith("git rev-parse failed");
+    }
+
+    @Test
     void refusesTheRepositoryOfAStranger() throws Exception {
         assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
         sh(NEW_IN_REPOSITORY + " && chown -R 4321 .git");
