@@ -20,7 +20,7 @@ final class SurefireReports {
     /**
      * Reads the reports in a folder, and deletes them to make way for the next run.
      *
-     * @param finished false if the module has broken down, which may leave a report half written
+     * @param finished false if the module has broken down; its reports may be half written, and are not read
      * @throws IOException if a report of a finished module cannot be read, since it may hide a failed test
      */
     static List<Outcome> take(Path module, Path folder, boolean finished) throws IOException {
@@ -28,26 +28,20 @@ final class SurefireReports {
         try {
             for (Path report : FileTree.files(folder, "TEST-*.xml")) {
                 // TestNG writes reports of its own to a folder below
-                if (report.getParent().equals(folder)
-                        && (finished || XmlFile.root(report).isPresent())) {
-                    XmlFile.children(read(report), "testcase").forEach(test -> outcomes.add(outcome(module, test)));
+                if (finished && report.getParent().equals(folder)) {
+                    XmlFile.children(XmlFile.read(report), "testcase")
+                            .forEach(test -> outcomes.add(outcome(module, test)));
                 }
             }
-        } finally {
-            FileTree.delete(folder);
-        }
-        return outcomes;
-    }
-
-    private static Element read(Path report) throws IOException {
-        try {
-            return XmlFile.read(report);
         } catch (IOException e) {
             throw new IOException(
                     e.getMessage() + ". Postage cannot tell whether its tests passed."
                             + " Try a newer Surefire, or exclude that class",
                     e);
+        } finally {
+            FileTree.delete(folder);
         }
+        return outcomes;
     }
 
     private static Outcome outcome(Path module, Element test) {
