@@ -128,8 +128,8 @@ public final class Edits {
 
     /** The same overload, or else the only one that is gone, as after a change of parameters. */
     private Optional<MethodKey> predecessor(EditedMethod method, List<MethodKey> namesakes) {
-        List<MethodKey> present = classes.get(method.change().key().className()).methods().stream()
-                .map(each -> SourceNames.stable(each.key()))
+        List<MethodKey> present = declaredIn(method.change().key().className())
+                .map(SourceNames::stable)
                 .toList();
         List<MethodKey> gone = namesakes.stream()
                 .filter(old -> !present.contains(renames.of(old)))
@@ -142,21 +142,21 @@ public final class Edits {
 
     private void add(CompiledClass type, List<CodeChange> inClass) {
         LambdaOwners owners = new LambdaOwners(type.bytes());
+        Function<MethodKey, String> ownerOf = key -> owners.of(key.name(), key.descriptor());
         Map<MethodKey, NavigableSet<Integer>> newLines = newLines(type);
         Map<String, Set<String>> kept = new HashMap<>();
         type.parse()
                 .methods
                 .forEach(node -> kept.computeIfAbsent(owners.of(node.name, node.desc), any -> new HashSet<>())
                         .addAll(KeptObjects.calleesIn(node)));
-        Map<String, List<MethodCode>> parts = type.methods().stream()
-                .collect(Collectors.groupingBy(
-                        each -> owners.of(each.key().name(), each.key().descriptor())));
+        Map<String, List<MethodCode>> parts =
+                type.methods().stream().collect(Collectors.groupingBy(each -> ownerOf.apply(each.key())));
         for (CodeChange change : inClass) {
             if (change.key().name().equals(STATIC_INITIALISER)) {
                 // it is compared as startup, so only its lambdas have costs of their own
                 continue;
             }
-            String owner = owners.of(change.key().name(), change.key().descriptor());
+            String owner = ownerOf.apply(change.key());
             String[] names = owner.split("\\.", 2);
             MethodKey key = new MethodKey(type.name(), names[0], names[1]);
             NavigableSet<Integer> lines = new TreeSet<>();
@@ -184,22 +184,12 @@ public final class Edits {
                     false,
                     Optional.empty(),
                     Optional.empty());
-            editedIn.computeIfAbsent(SourceNames.stable(key), any -> new HashSet<>())
-                    .add(type.name());
-            methods.putIfAbsent(
-                    SourceNames.stable(key),
-                    new EditedMethod(
-                            SourceNames.stable(key),
-                            whole,
-                            lines,
-                            changed,
-                            kept.get(owner),
-                            inClass.stream()
-                                    .filter(each -> owners.of(
-                                                    each.key().name(),
-                                                    each.key().descriptor())
-                                            .equals(owner))
-                                    .allMatch(each -> onlyInserts(type, each, changed))));
+            boolean onlyInserts = inClass.stream()
+                    .filter(each -> ownerOf.apply(each.key()).equals(owner))
+                    .allMatch(each -> onlyInserts(type, each, changed));
+            MethodKey stable = SourceNames.stable(key);
+            editedIn.computeIfAbsent(stable, any -> new HashSet<>()).add(type.name());
+            methods.putIfAbsent(stable, new EditedMethod(stable, whole, lines, changed, kept.get(owner), onlyInserts));
         }
     }
 

@@ -31,15 +31,11 @@ public final class TestPorter {
 
     private final Edits edits;
     private final Set<MethodKey> executed;
-    private final Set<String> kept;
-    private final Set<String> gone;
     private final Map<String, ClassNode> classes = new TreeMap<>();
 
-    private TestPorter(Edits edits, Set<MethodKey> executed, Set<String> kept, Set<String> gone) {
+    private TestPorter(Edits edits, Set<MethodKey> executed) {
         this.edits = edits;
         this.executed = executed;
-        this.kept = kept;
-        this.gone = gone;
     }
 
     /**
@@ -51,9 +47,9 @@ public final class TestPorter {
      */
     public static Map<String, byte[]> port(
             List<CompiledClass> tests, Edits edits, Set<MethodKey> executed, Set<String> kept, Set<String> gone) {
-        TestPorter porter = new TestPorter(edits, executed, kept, gone);
+        TestPorter porter = new TestPorter(edits, executed);
         tests.forEach(porter::link);
-        porter.removeTests();
+        porter.removeTests(kept, gone);
         Map<String, byte[]> ported = new HashMap<>();
         for (CompiledClass type : tests) {
             byte[] bytes = bytesOf(porter.classes.get(type.name()));
@@ -71,19 +67,14 @@ public final class TestPorter {
     }
 
     private void link(CompiledClass type) {
-
         ClassNames oldNames = edits.renames().newNames().reversed();
         ClassNode node = edits.renames().newNames().parse(type, 0);
         for (MethodNode method : node.methods) {
             for (AbstractInsnNode instruction : method.instructions) {
                 if (instruction instanceof MethodInsnNode call) {
-                    link(
-                            call,
-                            edits.renames()
-                                    .of(new MethodKey(
-                                            oldNames.of(call.owner.replace('/', '.')),
-                                            call.name,
-                                            oldNames.inDescriptor(call.desc))));
+                    String owner = oldNames.of(call.owner.replace('/', '.'));
+                    MethodKey old = new MethodKey(owner, call.name, oldNames.inDescriptor(call.desc));
+                    link(call, edits.renames().of(old));
                 }
             }
         }
@@ -110,7 +101,7 @@ public final class TestPorter {
         return method.descriptor().replaceAll("L[^;]+;", "L");
     }
 
-    private void removeTests() {
+    private void removeTests(Set<String> kept, Set<String> gone) {
         Set<MethodNode> needed = new HashSet<>();
         Set<MethodNode> forbidden = new HashSet<>();
         classes.forEach((name, type) -> {
