@@ -4,8 +4,11 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.MethodCounts;
+import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.compare.builds.Adjustments;
 import dev.postage.report.compare.builds.BuildLog;
 import dev.postage.report.compare.builds.BuildResult;
@@ -14,6 +17,7 @@ import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.builds.TestSelection;
 import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.tools.FileTree;
@@ -58,7 +62,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     /**
      * @param script has the {@link ScriptedCode} as {@code change}, and the {@link ScriptedTest}s of the runs {@code
      *     base}, {@code now} and {@code mixed}. Further runs repeat those, unless there is an entry such as {@code now
-     *     again}, {@code now narrow} for some classes only, or {@code now plain}. A run may also be {@code crash}
+     *     again}, {@code now narrow} for some classes only, or {@code now plain}. A run may also be {@code crash}.
+     *     {@code jar} names a file on the class path. With {@code outside}, the counts have a total for each method,
+     *     which includes that many instructions outside the tests
      */
     ScriptedBuilds(Path scratch, Map<String, String> script) throws IOException {
         this.folder = Files.createTempDirectory(scratch, "builds");
@@ -186,7 +192,10 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                 List.of(),
                 Optional.empty(),
                 tests,
-                List.of(),
+                Stream.ofNullable(script.get("jar"))
+                        .map(root::resolve)
+                        .map(Jar::of)
+                        .toList(),
                 List.of(),
                 Set.of(),
                 true);
@@ -229,6 +238,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                 List.copyOf(units.keySet()),
                 details,
                 Optional.of(codeOf(commit).resources()));
+        Map<MethodName, Long> totals = script.containsKey("outside") ? totals(code) : Map.of();
         Path counts = Files.createTempDirectory(folder, "counts");
         CountsWriter.write(
                 new RawCounts(
@@ -236,9 +246,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                                 Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
                         0,
                         new Coverage(1, 1, 0, 0, List.of(), List.of()),
+                        List.copyOf(totals.keySet()),
                         List.of(),
-                        List.of(),
-                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of())),
+                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads(totals))),
                         List.of(),
                         List.of(),
                         counted.stream().map(ScriptedTest::counts).toList(),
@@ -248,6 +258,24 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         Optional.of(code)),
                 counts.resolve("1.counts"));
         return counts;
+    }
+
+    private Map<MethodName, Long> totals(CodeCounts code) {
+        Map<MethodName, Long> totals = new LinkedHashMap<>();
+        code.points().stream().flatMap(point -> point.uses().stream()).forEach(use -> {
+            if (code.units().get(use.unit()) instanceof CodeCounts.Method method) {
+                totals.merge(method.name(), use.instructions(), Long::sum);
+            }
+        });
+        totals.replaceAll((method, inTests) -> inTests + Long.parseLong(script.get("outside")));
+        return totals;
+    }
+
+    private static List<ThreadCounts> threads(Map<MethodName, Long> totals) {
+        List<MethodCounts> methods = new ArrayList<>();
+        totals.values().forEach(total -> methods.add(new MethodCounts(methods.size(), total, 0, 0)));
+        long all = methods.stream().mapToLong(MethodCounts::instructions).sum();
+        return all == 0 ? List.of() : List.of(new ThreadCounts("main", all, 0, 0, 0, methods, List.of()));
     }
 
     private List<CodeCounts.ClassFile> loaded(Commit commit, List<ScriptedTest> tests) throws IOException {
