@@ -20,6 +20,9 @@ public class PostageExecution {
     /** How many methods that do one-time work are on the stack. */
     public int oneTimeDepth;
 
+    /** The sheet on which the thread counted before the outermost of them. */
+    PostageSheet beforeOneTime;
+
     /** Whether a {@code StackOverflowError} was thrown. */
     public boolean overflowed;
 

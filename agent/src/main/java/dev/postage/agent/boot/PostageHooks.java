@@ -49,6 +49,15 @@ public abstract class PostageHooks {
      */
     protected abstract void leaves(PostageThread state, boolean thrown);
 
+    /** The thread enters a set-up method outside any test. The parameters are those of {@link #enters}. */
+    protected abstract void setUpBegins(PostageThread state, int classNumber, int method, Object self);
+
+    /** It leaves that method. */
+    protected abstract void setUpEnds(PostageThread state, boolean thrown);
+
+    /** The thread runs main code for no test or request, and has no meter. */
+    protected abstract void backgroundBegins(PostageThread state);
+
     /**
      * A call of a suspend function has its result.
      *

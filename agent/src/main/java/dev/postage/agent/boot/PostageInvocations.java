@@ -22,14 +22,18 @@ public final class PostageInvocations {
     public static void oneTimeBegins() {
         PostageThread state = PostageThreads.current();
         PostageExecution execution = counting(state);
+        if (state.methodMeter != null) {
+            state.methodMeter.oneTimeSteps++;
+        }
         if (execution != null) {
             if (execution.oneTimeDepth == 0) {
-                if (state.methodMeter != null) {
-                    state.methodMeter.oneTimeSteps++;
-                }
+                execution.beforeOneTime = state.sheet;
                 PostagePages.use(state, execution.sheet.oneTime);
             }
             execution.oneTimeDepth++;
+        } else {
+            state.oneTimeDepth++;
+            state.methodMeter = null;
         }
     }
 
@@ -40,9 +44,11 @@ public final class PostageInvocations {
         PostageExecution execution = counting(state);
         if (execution != null && execution.oneTimeDepth > 0) {
             if (execution.oneTimeDepth == 1) {
-                PostagePages.use(state, execution.sheet);
+                PostagePages.use(state, execution.beforeOneTime);
             }
             execution.oneTimeDepth--;
+        } else if (execution == null && state.oneTimeDepth > 0 && --state.oneTimeDepth == 0) {
+            state.methodMeter = state.ownMeter;
         }
     }
 
@@ -53,7 +59,7 @@ public final class PostageInvocations {
             uncountedInBackground = name;
             uncountedBackgroundRuns++;
         }
-        PostageExecution each = state.currentInvocation;
+        PostageExecution each = state.currentInvocation == null ? state.setUp : state.currentInvocation;
         for (; each != null && each.oneTimeDepth == 0; each = each.around) {
             each.uncounted = name;
         }
@@ -66,7 +72,7 @@ public final class PostageInvocations {
         while (execution != null && execution.sheet == null) {
             execution = execution.around;
         }
-        return execution;
+        return execution == null ? state.setUp : execution;
     }
 
     /** The test that has just begun was called with this argument. */

@@ -5,7 +5,7 @@ import jdk.internal.vm.annotation.Stable;
 
 /**
  * Reports the project's methods, and all counted work, to the current thread's {@link PostageMethodMeter}. A thread has
- * none outside tests and requests, during one-time work, and while it is muted.
+ * none during one-time work and while it is muted. A test runner's thread has none between its tests and their set-up.
  */
 public final class PostageMethodCosts {
     /** Whether this JVM has meters at all. */
@@ -22,6 +22,9 @@ public final class PostageMethodCosts {
 
     /** Whether the JVM has loaded more classes than that table holds, which makes all costs unreliable. */
     public static boolean overflowed;
+
+    /** A log line that runs more often than this in one outermost call of the main code is taken to be in a loop. */
+    private static final int INCIDENTAL_LOG_CALLS = 3;
 
     private PostageMethodCosts() {}
 
@@ -52,6 +55,11 @@ public final class PostageMethodCosts {
                 meter.objects += amount;
             } else if (column == PostageMethodMeter.ARRAY_BYTES) {
                 meter.arrayBytes += amount;
+            } else if (column == PostageMethodMeter.INCIDENTAL) {
+                meter.instructions += amount;
+                if (meter.topHas(PostageMethodMeter.IN_RECORD) && meter.loggingFrame == 0) {
+                    meter.addRare(column, amount);
+                }
             } else if (column > 0) {
                 meter.event(column, amount);
             }
@@ -69,19 +77,38 @@ public final class PostageMethodCosts {
     /** A method begins. Its number is unique in its class. */
     @DontInline
     public static void begins(int classNumber, int number, String name) {
-        PostageMethodMeter meter = PostageThreads.current().methodMeter;
-        if (meter != null) {
-            meter.enter(classNumber, number, name, PostageMethodMeter.CALLS, 0);
-        }
+        enter(classNumber, number, name, PostageMethodMeter.CALLS);
     }
 
     /** A lambda of that method begins. */
     @DontInline
     public static void lambdaBegins(int classNumber, int number, String name) {
-        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        enter(classNumber, number, name, PostageMethodMeter.DEFERRED);
+    }
+
+    private static void enter(int classNumber, int number, String name, int counted) {
+        PostageThread state = PostageThreads.current();
+        PostageMethodMeter meter = state.methodMeter == null ? startBackground(state) : state.methodMeter;
         if (meter != null) {
-            meter.enter(classNumber, number, name, PostageMethodMeter.DEFERRED, 0);
+            boolean fromScaffolding = meter.paused;
+            meter.enter(classNumber, number, name, counted, 0);
+            if (fromScaffolding) {
+                PostageScaffolding.follow(state);
+            }
         }
+    }
+
+    /** Gives a thread its own meter when it first runs main code for no test or request. Null if it gets none. */
+    private static PostageMethodMeter startBackground(PostageThread state) {
+        if (!state.runsTests && state.primaryCounters == null && state.sheet == null && state.oneTimeDepth == 0) {
+            PostageThread muted = PostageThreads.mute();
+            try {
+                PostageThreads.hooks.backgroundBegins(state);
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+        return state.methodMeter;
     }
 
     /** A method is about to make a call. If its previous call is still open, that has thrown. */
@@ -99,9 +126,14 @@ public final class PostageMethodCosts {
     /** A method, lambda or call ends. */
     @DontInline
     public static void ends(int classNumber, int number, boolean thrown) {
-        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        PostageThread state = PostageThreads.current();
+        PostageMethodMeter meter = state.methodMeter;
         if (meter != null) {
+            boolean inScaffolding = meter.paused;
             meter.leave(meter.find(classNumber, number), thrown);
+            if (inScaffolding || meter.topHas(PostageMethodMeter.SCAFFOLDING)) {
+                PostageScaffolding.follow(state);
+            }
             if (thrown) {
                 unwinds();
             }
@@ -112,17 +144,18 @@ public final class PostageMethodCosts {
     public static void superCallBegins() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null) {
-            meter.toggle(PostageMethodMeter.IN_SUPER_CALL);
+            meter.setFlag(PostageMethodMeter.IN_SUPER_CALL, true);
         }
     }
 
     /** That call has returned. If it caught an exception on the way, the constructor resumes. */
-    public static void superCallEnds(int classNumber, int number) {
+    public static void superCallEnds(int classNumber, int number, boolean ofTests) {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null && meter.topHas(PostageMethodMeter.IN_SUPER_CALL)) {
-            meter.toggle(PostageMethodMeter.IN_SUPER_CALL);
+            meter.setFlag(PostageMethodMeter.IN_SUPER_CALL, false);
         } else if (meter != null && meter.find(classNumber, number) != 0) {
-            meter.push(meter.find(classNumber, number), 0);
+            meter.push(meter.find(classNumber, number), ofTests ? PostageScaffolding.FRAME : 0);
+            PostageScaffolding.follow(PostageThreads.current());
         }
     }
 
@@ -131,6 +164,52 @@ public final class PostageMethodCosts {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         while (meter != null && meter.topHas(PostageMethodMeter.IN_SUPER_CALL)) {
             meter.pop(true);
+            PostageScaffolding.follow(PostageThreads.current());
+        }
+    }
+
+    /** A method is about to call a logger. The number identifies that call in its class. */
+    @DontInline
+    public static void logBegins(int classNumber, int number) {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null && (meter.loggingFrame == 0 || meter.loggingFrame >= meter.top)) {
+            int latestMessage = meter.rowFor(classNumber, number, "") + PostageMethodMeter.INSTRUCTIONS;
+            int times = latestMessage + 1;
+            meter.cells[times] = meter.cells[latestMessage] == meter.message ? meter.cells[times] + 1 : 1;
+            meter.cells[latestMessage] = meter.message;
+            meter.loggingFrame = meter.top;
+            meter.beforeLogging = meter.cells[times] <= INCIDENTAL_LOG_CALLS ? meter.instructions : -1;
+        }
+    }
+
+    /** That call has returned. */
+    @DontInline
+    public static void logEnds() {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null && meter.loggingFrame == meter.top) {
+            meter.loggingFrame = 0;
+            if (meter.beforeLogging >= 0) {
+                meter.addRare(PostageMethodMeter.INCIDENTAL, meter.instructions - meter.beforeLogging);
+            }
+        }
+    }
+
+    /** A generated method of a record is about to make its only call. */
+    @DontInline
+    public static void recordCallBegins() {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null) {
+            meter.setFlag(PostageMethodMeter.IN_RECORD, true);
+        }
+    }
+
+    /** A method is about to wait or poll for input. */
+    @DontInline
+    public static void turnBegins() {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null && meter.ofSlice) {
+            meter.message++;
+            meter.addRare(PostageMethodMeter.TURNS, 1);
         }
     }
 }

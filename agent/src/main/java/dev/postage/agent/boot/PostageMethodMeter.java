@@ -1,13 +1,14 @@
 package dev.postage.agent.boot;
 
 /**
- * Totals the cost of the project's methods, with their callees, during one test or request. A method's cost is the
+ * Totals the cost of the project's methods, with their callees, in one test, request or thread. A method's cost is the
  * growth of three running totals while it is on the stack, so no call paths are needed. Only one thread writes to it.
  *
- * <p>Each method has a row, and so has each call in a changed file. The constants are the columns of a row.
+ * <p>Each method has a row, and so has each call in a changed file. The public constants are the columns of a row.
+ * {@linkplain PostageScaffolding Scaffolding} has rows with an empty name, and pauses the running totals.
  */
 public final class PostageMethodMeter {
-    /** How often it is on the stack. The other columns are only valid while this is 0. */
+    /** How often it is on the stack. A call is only charged when it ends. */
     public static final int DEPTH = 0;
 
     public static final int INSTRUCTIONS = 1;
@@ -31,20 +32,40 @@ public final class PostageMethodMeter {
     /** How many of its calls were not charged, because they set up a library. */
     public static final int FIRST_USES = 14;
 
+    /** Its instructions without its callees; only by line, and only in a meter that may become background work. */
+    public static final int OWN = 15;
+
     /** The first of the events that all rows on the stack are charged for. */
-    public static final int STATEMENTS = 15;
+    public static final int STATEMENTS = 16;
 
     /** The size of the arrays and other objects that are measured as they are allocated. */
-    public static final int ARRAY_BYTES = 21;
+    public static final int ARRAY_BYTES = 22;
+
+    /** The instructions, objects and bytes of arrays that are left out. The rarer running totals begin here. */
+    static final int LEFT_OUT = 23;
+
+    /** The instructions of single log lines, and of the method handles behind a record's methods. */
+    public static final int INCIDENTAL = 26;
+
+    static final int MOCK_CALLS = 27;
+
+    /** How often the main code has waited or polled for input. */
+    static final int TURNS = 28;
 
     /** The number of columns. */
-    public static final int WIDTH = 22;
+    public static final int WIDTH = 29;
 
     // A frame is the offset of its row, followed by these flags.
     static final int CALL_SITE = 1;
     static final int IN_SUPER_CALL = 2;
-    private static final int OUTERMOST = 4;
-    private static final int FLAG_BITS = 3;
+    static final int NOT_MAIN = 4;
+    static final int SCAFFOLDING = 8;
+    static final int IN_RECORD = 16;
+    private static final int OUTERMOST = 32;
+    private static final int FLAG_BITS = 6;
+
+    private static final int RARE_TOTALS = WIDTH - LEFT_OUT;
+    private static final int TOTALS = 3 + RARE_TOTALS;
 
     /** A call that loads or initialises this many classes is taken to fill a library's caches too. */
     private static final int ONE_TIME_STEPS_OF_FIRST_USE = 4;
@@ -60,8 +81,31 @@ public final class PostageMethodMeter {
     /** How many rows are in use, including row 0. */
     public int rows = 1;
 
-    /** Whether it belongs to a slice, which the slices of other requests may interrupt. */
+    /** Whether it belongs to a slice, which the slices of other requests may interrupt, or to a whole thread. */
     public boolean ofSlice;
+
+    /** Whether its thread or slice has ended; only kept for background work. */
+    public volatile boolean ended;
+
+    /** How many frames are on the stack. */
+    public int top;
+
+    /** How many of them are the main code's. */
+    int mainFrames;
+
+    /** Grows with each outermost call of the main code, and with each turn of another thread's loop. */
+    long message;
+
+    /** Whether the thread is in scaffolding, whose work will be taken off the running totals again. */
+    boolean paused;
+
+    /** The {@link #instructions} when a mock last returned; negative if a method has begun since. */
+    long afterMock = -1;
+
+    /** The frame that is calling a logger, or 0, and the {@link #instructions} before that call. */
+    int loggingFrame;
+
+    long beforeLogging;
 
     long instructions;
     long objects;
@@ -70,16 +114,20 @@ public final class PostageMethodMeter {
     /** How often one-time work has begun since an exclusive frame came to the top. */
     int oneTimeSteps;
 
-    // the columns of that frame's row at that moment
-    private long instructionsBefore;
-    private long objectsBefore;
     private long compilingBefore;
+
+    /** The running totals from {@link #LEFT_OUT} on. Most tests have none, and need not copy them for each call. */
+    private final long[] rare = new long[RARE_TOTALS];
+
+    private boolean hasRare;
+
+    /** For each frame, the running totals when it began to be charged. Frame 0 has those of the latest pause. */
+    private long[] starts = new long[TOTALS];
 
     /** By class number and by number within the class, the offset of the row; 0 if there is none. */
     private int[][] offsets = {};
 
     private int[] stack = new int[1];
-    private int top;
 
     /** Drops all rows. */
     public void clear() {
@@ -87,6 +135,10 @@ public final class PostageMethodMeter {
             offsets[(int) (keys[rows - 1] >>> Integer.SIZE)][(int) keys[rows - 1]] = 0;
         }
         top = 0;
+        mainFrames = 0;
+        loggingFrame = 0;
+        paused = false;
+        hasRare = false;
     }
 
     int find(int classNumber, int number) {
@@ -96,26 +148,34 @@ public final class PostageMethodMeter {
 
     /** @param counted the column that counts the entry */
     void enter(int classNumber, int number, String name, int counted, int flags) {
-        int row = find(classNumber, number);
-        if (row == 0 || top + 1 == stack.length) {
-            row = makeRoom(classNumber, number, name);
-        }
+        int row = rowFor(classNumber, number, name);
         if (cells[row + DEPTH] == 0) {
             cells[row + counted]++;
         }
         push(row, flags);
     }
 
+    /** Finds or adds a row, and makes room for one more frame. */
+    int rowFor(int classNumber, int number, String name) {
+        int row = find(classNumber, number);
+        return row == 0 || top + 1 == stack.length ? makeRoom(classNumber, number, name) : row;
+    }
+
     void push(int row, int flags) {
-        boolean outermost = cells[row + DEPTH]++ == 0;
+        pause(false);
+        boolean outermost = cells[row + DEPTH] == 0;
         if (isExclusive(stack[top])) {
-            var unused = stopCharging(stack[top] >> FLAG_BITS);
+            var unused = stopCharging();
         }
-        if (isExclusive(flags)) {
-            startCharging(row);
-        } else if (outermost) {
-            addTotals(row, -1);
+        if (outermost || isExclusive(flags)) {
+            startCharging(top + 1, row);
         }
+        if ((flags & NOT_MAIN) == 0 && mainFrames++ == 0) {
+            message++;
+            loggingFrame = 0;
+        }
+        afterMock = -1;
+        cells[row + DEPTH]++;
         stack[++top] = row << FLAG_BITS | flags | (outermost ? OUTERMOST : 0);
     }
 
@@ -130,20 +190,22 @@ public final class PostageMethodMeter {
     }
 
     void pop(boolean thrown) {
-        int frame = stack[top--];
+        pause(false);
+        int frame = stack[top];
         int row = frame >> FLAG_BITS;
         if (isExclusive(frame)) {
-            cells[row + FIRST_USES] += stopCharging(row) || (frame & OUTERMOST) == 0 ? 0 : 1;
+            cells[row + FIRST_USES] += stopCharging() || (frame & OUTERMOST) == 0 ? 0 : 1;
         } else if ((frame & OUTERMOST) != 0) {
-            addTotals(row, 1);
-        }
-        if (isExclusive(stack[top])) {
-            startCharging(stack[top] >> FLAG_BITS);
+            charge(top, cells);
         }
         if ((frame & OUTERMOST) != 0 && thrown) {
             cells[row + THROWN]++;
         }
+        mainFrames -= (frame & NOT_MAIN) == 0 ? 1 : 0;
         cells[row + DEPTH]--;
+        if (isExclusive(stack[--top])) {
+            startCharging(top, stack[top] >> FLAG_BITS);
+        }
     }
 
     /** Whether a frame is only charged while it is on top. */
@@ -151,31 +213,89 @@ public final class PostageMethodMeter {
         return PostageMethodCosts.byLine && (frame & CALL_SITE) != 0;
     }
 
-    private void startCharging(int row) {
-        oneTimeSteps = 0;
-        instructionsBefore = cells[row + INSTRUCTIONS];
-        objectsBefore = cells[row + OBJECTS];
-        compilingBefore = cells[row + COMPILING];
-        addTotals(row, -1);
-    }
-
-    /** Returns false if the work since {@link #startCharging} was a first use, and is therefore dropped. */
-    private boolean stopCharging(int row) {
-        addTotals(row, 1);
-        if (oneTimeSteps < ONE_TIME_STEPS_OF_FIRST_USE) {
-            return true;
+    private void startCharging(int frame, int row) {
+        if (PostageMethodCosts.byLine) {
+            oneTimeSteps = 0;
+            compilingBefore = cells[row + COMPILING];
         }
-        cells[row + INSTRUCTIONS] = instructionsBefore;
-        cells[row + OBJECTS] = objectsBefore;
-        cells[row + COMPILING] = compilingBefore;
-        return false;
+        noteTotals(frame);
+        for (int i = 0; hasRare && i < RARE_TOTALS; i++) {
+            starts[frame * TOTALS + 3 + i] = rare[i];
+        }
     }
 
-    /** @param sign -1 when a row begins to be charged, and 1 when that ends */
-    private void addTotals(int row, int sign) {
-        cells[row + INSTRUCTIONS] += sign * instructions;
-        cells[row + OBJECTS] += sign * objects;
-        cells[row + ARRAY_BYTES] += sign * arrayBytes;
+    private void noteTotals(int frame) {
+        starts[frame * TOTALS] = instructions;
+        starts[frame * TOTALS + 1] = objects;
+        starts[frame * TOTALS + 2] = arrayBytes;
+    }
+
+    /** Charges the exclusive frame on top. Returns false if its work was a first use, and is therefore dropped. */
+    private boolean stopCharging() {
+        if (oneTimeSteps >= ONE_TIME_STEPS_OF_FIRST_USE) {
+            cells[(stack[top] >> FLAG_BITS) + COMPILING] = compilingBefore;
+            return false;
+        }
+        charge(top, cells);
+        return true;
+    }
+
+    private void charge(int frame, long[] target) {
+        int row = stack[frame] >> FLAG_BITS;
+        target[row + INSTRUCTIONS] += (paused ? starts[0] : instructions) - starts[frame * TOTALS];
+        target[row + OBJECTS] += (paused ? starts[1] : objects) - starts[frame * TOTALS + 1];
+        target[row + ARRAY_BYTES] += (paused ? starts[2] : arrayBytes) - starts[frame * TOTALS + 2];
+        for (int i = 0; hasRare && i < RARE_TOTALS; i++) {
+            target[row + LEFT_OUT + i] += rare[i] - starts[frame * TOTALS + 3 + i];
+        }
+    }
+
+    /** A copy of the cells as if all calls ended now. Any thread may ask, but a running one can spoil a call. */
+    public long[] withOpenCalls() {
+        long[] all = cells;
+        long[] ended = copy(all, all.length, new long[2 * all.length]);
+        for (int frame = top; frame > 0; frame--) {
+            int row = stack[frame] >> FLAG_BITS;
+            if (row < all.length && (stack[frame] & OUTERMOST) != 0 && !isExclusive(stack[frame])) {
+                charge(frame, ended);
+            }
+        }
+        for (int row = 0; row < all.length; row += WIDTH) {
+            ended[row + DEPTH] = 0;
+        }
+        return ended;
+    }
+
+    /** Sets whether the thread is in scaffolding. */
+    void pause(boolean scaffolding) {
+        if (paused != scaffolding) {
+            togglePause();
+        }
+    }
+
+    private void togglePause() {
+        if (paused) {
+            addRare(LEFT_OUT, instructions - starts[0]);
+            addRare(LEFT_OUT + 1, objects - starts[1]);
+            addRare(LEFT_OUT + 2, arrayBytes - starts[2]);
+            instructions = starts[0];
+            objects = starts[1];
+            arrayBytes = starts[2];
+        } else {
+            noteTotals(0);
+        }
+        paused = !paused;
+    }
+
+    /** Charges all methods on the stack, in a column from {@link #LEFT_OUT} on. */
+    void addRare(int column, long amount) {
+        if (mainFrames > 0) {
+            for (int frame = top; !hasRare && frame > 0; frame--) {
+                System.arraycopy(rare, 0, starts, frame * TOTALS + 3, RARE_TOTALS);
+            }
+            hasRare = true;
+            rare[column - LEFT_OUT] += amount;
+        }
     }
 
     boolean isOnTop(int row) {
@@ -186,14 +306,18 @@ public final class PostageMethodMeter {
         return (stack[top] & flag) != 0;
     }
 
-    void toggle(int flag) {
-        stack[top] ^= top == 0 ? 0 : flag;
+    /** Sets or clears a flag of the innermost frame, if there is one. */
+    void setFlag(int flag, boolean value) {
+        stack[top] = value && top > 0 ? stack[top] | flag : stack[top] & ~flag;
     }
 
     /** Events are rare, so walking the stack for each is cheaper than a running total for every kind. */
     void event(int column, long amount) {
         objects += column == PATTERNS ? amount : 0;
-        instructions += column == COMPILING ? amount : 0;
+        instructions += column == COMPILING || column == OWN ? amount : 0;
+        if (paused || (column == OWN && !ofSlice)) {
+            return;
+        }
         if (column < STATEMENTS) {
             cells[(stack[top] >> FLAG_BITS) + column] += amount;
             return;
@@ -208,7 +332,10 @@ public final class PostageMethodMeter {
     private int makeRoom(int classNumber, int number, String name) {
         PostageThread muted = PostageThreads.mute();
         try {
-            stack = withRoom(stack, top + 1);
+            if (top + 1 == stack.length) {
+                starts = copy(starts, starts.length, new long[(2 * stack.length + 1) * TOTALS]);
+                stack = withRoom(stack, top + 1);
+            }
             if (find(classNumber, number) == 0) {
                 addRow(classNumber, number, name);
             }

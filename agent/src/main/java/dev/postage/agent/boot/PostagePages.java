@@ -98,9 +98,13 @@ public final class PostagePages {
             }
             state.counterPages = fitted(sheet == null ? state.ownCounterPages : sheet.pages);
             state.sheet = sheet;
-            state.methodMeter = sheet == null ? null : sheet.meter;
+            state.methodMeter =
+                    sheet != null ? sheet.production.meter : state.oneTimeDepth == 0 ? state.ownMeter : null;
             state.buffer = sheet == null ? state.ownBuffer : sheet.buffer;
             state.bufferedThread = state.buffer == null ? null : state.thread;
+            if (sheet != null && state.methodMeter != null) {
+                state.methodMeter.pause(sheet == sheet.scaffolding);
+            }
         } finally {
             if (state.holder == self) {
                 state.holder = null;
@@ -135,8 +139,10 @@ public final class PostagePages {
                     if (sheet.pages[i][k] != 0) {
                         long[] sum = state.counterPages[i] == null ? open(state, i) : state.counterPages[i];
                         sum[k] += sheet.pages[i][k];
-                        sheet.pages[i][k] = 0;
                     }
+                }
+                if ((bits & 1) != 0) {
+                    sheet.close(i);
                 }
             }
         }

@@ -18,6 +18,15 @@ public final class PostageSheet {
     /** Where one-time work goes, such as loading a class; this sheet itself if that work is not kept apart. */
     public final PostageSheet oneTime;
 
+    /** The same for {@linkplain PostageScaffolding scaffolding}. */
+    public final PostageSheet scaffolding;
+
+    /** The sheet whose scaffolding this is, or else this sheet itself. */
+    public final PostageSheet production;
+
+    /** How many frames of its meter belong to enclosing invocations. */
+    public int outerFrames;
+
     /** Totals the project's methods; null if they are not measured. It may be that of an enclosing invocation. */
     public PostageMethodMeter meter;
 
@@ -26,6 +35,21 @@ public final class PostageSheet {
 
     public PostageSheet(boolean keepsOneTimeApart) {
         oneTime = keepsOneTimeApart ? new PostageSheet(false) : this;
+        production = this;
+        scaffolding = keepsOneTimeApart && PostageMethodCosts.on ? new PostageSheet(this) : this;
+    }
+
+    private PostageSheet(PostageSheet production) {
+        this.production = production;
+        this.oneTime = production.oneTime;
+        this.scaffolding = this;
+    }
+
+    /** This sheet and those that go with it, each once. The caller must be muted. */
+    public PostageSheet[] parts() {
+        return scaffolding == this
+                ? new PostageSheet[] {this, oneTime}
+                : new PostageSheet[] {this, oneTime, scaffolding};
     }
 
     /** Returns the page of a class, adding it if necessary. No thread may be counting on this sheet. */

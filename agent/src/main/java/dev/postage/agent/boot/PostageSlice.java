@@ -40,6 +40,9 @@ public final class PostageSlice extends PostageExecution {
     /** Whether its test has been charged for it. Guarded by this slice's monitor. */
     public boolean settled;
 
+    /** Whether its meter has become background work. */
+    public boolean adopted;
+
     /** Where its task was handed over; null if that is unknown. */
     PostageOrigin origin;
 

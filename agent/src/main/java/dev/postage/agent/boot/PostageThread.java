@@ -28,8 +28,22 @@ public final class PostageThread extends PostageLock {
     /** The sheet whose pages those are; null if they are the thread's own. */
     public PostageSheet sheet;
 
-    /** The meter of that sheet, or null. */
+    /** The meter of that sheet, or else its own; null if it uses none. */
     public PostageMethodMeter methodMeter;
+
+    /** Totals the main code that it runs for no test or request; null if there has been none. */
+    public PostageMethodMeter ownMeter;
+
+    /** Whether it is a test runner's, whose work between the tests is done only once. */
+    public boolean runsTests;
+
+    /** How many methods that do one-time work are on the stack, outside tests and requests. */
+    int oneTimeDepth;
+
+    /** The outermost set-up method that it is in, or null. Requests and tasks do not see it as their owner. */
+    public PostageExecution setUp;
+
+    int setUpDepth;
 
     /** The thread's own pages while it counts on a sheet. */
     long[][] ownCounterPages;

@@ -17,6 +17,7 @@ import dev.postage.agent.collect.rows.PointRegistry;
 import dev.postage.agent.collect.rows.SuspendedInvocation;
 import dev.postage.agent.collect.rows.TestRun;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
+import dev.postage.agent.collect.totals.BackgroundMeters;
 import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.CounterTotals;
 import dev.postage.agent.collect.totals.InvocationCost;
@@ -41,6 +42,9 @@ import java.util.Optional;
 public final class InvocationCosts {
     private static final String OVERFLOWED = "it overflowed the stack";
     private static final String ADVICE = " (if it passes without the agent, raise -Xss)";
+
+    public final SetUpCosts setUps;
+    public final BackgroundMeters background;
 
     private final SiteRegistry registry;
     private final ClassOrigins origins;
@@ -67,6 +71,8 @@ public final class InvocationCosts {
         this.origins = origins;
         this.sums = new CounterTotals(vm, registry, coverage, origins);
         this.points = new PointRegistry(registry, origins, sums.width());
+        this.setUps = new SetUpCosts(sums, new PointRegistry(registry, origins, sums.width()));
+        this.background = sums.background;
     }
 
     /**
@@ -128,6 +134,9 @@ public final class InvocationCosts {
     }
 
     private void enters(PostageThread state, int classNumber, InvocationStatistics point, PostageSuspendCall call) {
+        if (point.kind == ServiceCounts.Kind.TEST && call == null) {
+            background.excludeThread(state);
+        }
         if (requests.isPresent() && requests.get().entersPoint(state, point, call != null)) {
             return;
         }
@@ -291,9 +300,10 @@ public final class InvocationCosts {
         for (InvocationStatistics point : points.all()) {
             point.addTo(counts, rows, code);
         }
+        setUps.addTo(code);
         return new Result(
                 counts,
-                counts.isEmpty() ? Optional.empty() : Optional.of(code.build()),
+                counts.isEmpty() ? Optional.empty() : Optional.of(code.build(background.total())),
                 requests.isEmpty() ? Optional.empty() : requests.get().counts(rows, nowMs, running));
     }
 

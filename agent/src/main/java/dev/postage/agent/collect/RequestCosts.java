@@ -14,6 +14,7 @@ import dev.postage.agent.collect.rows.InvocationStatistics;
 import dev.postage.agent.collect.rows.PointRegistry;
 import dev.postage.agent.collect.snapshot.RequestThreads;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
+import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.CounterTotals;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.InvocationDetails;
@@ -178,8 +179,13 @@ public final class RequestCosts {
         if (outermost(slice).around != null) {
             drainToThread(state, slice);
         } else {
-            PostagePages.move(state, slice.sheet);
-            PostagePages.move(state, slice.sheet.oneTime);
+            for (PostageSheet part : slice.sheet.parts()) {
+                PostagePages.move(state, part);
+            }
+        }
+        sums.background.adopt(slice, CodeUse.NONE);
+        if (slice.adopted) {
+            slice.sheet.ownMeter.ended = true;
         }
         sheets(slice).takeBack(slice);
     }
@@ -213,7 +219,7 @@ public final class RequestCosts {
     }
 
     private InvocationCost drainToThread(PostageThread state, PostageSlice slice) {
-        PostageSheet ofTest = outermost(slice).outerSheet;
+        PostageSheet ofTest = outermost(slice).around == null ? null : outermost(slice).outerSheet;
         return sums.drain(slice.sheet, ofTest == null ? SheetPool.inPoints(state) : ofTest);
     }
 

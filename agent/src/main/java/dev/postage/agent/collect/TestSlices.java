@@ -6,6 +6,7 @@ import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.collect.rows.TestRun;
 import dev.postage.agent.collect.snapshot.RequestThreads;
+import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.CounterTotals;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.SheetPool;
@@ -83,6 +84,8 @@ final class TestSlices {
             for (PostageExecution each = state.currentInvocation; each != null; each = each.around) {
                 if (each.test instanceof TestRun run && chargeAbandoned(state, each, run)) {
                     run.point.handedOver.unfinished = true;
+                } else if (each instanceof PostageSlice slice && (slice.test != null || slice.isBackground())) {
+                    sums.background.adopt(slice, CodeUse.NONE);
                 }
             }
         }
@@ -115,7 +118,9 @@ final class TestSlices {
         synchronized (slice) {
             boolean owned = settle(slice);
             if (owned) {
-                charge(slice, soFar(state, slice));
+                InvocationCost cost = soFar(state, slice);
+                charge(slice, cost);
+                sums.background.adopt(slice, cost.details.inclusive);
             }
             slice.disowned = true;
             return owned;

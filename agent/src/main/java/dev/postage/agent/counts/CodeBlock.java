@@ -41,15 +41,19 @@ final class CodeBlock {
     static void write(CodeCounts.Point point, BlockOutput payload) {
         write(point.firstOneTime(), payload);
         write(point.laterOneTime(), payload);
-        payload.number(point.uses().size());
-        for (CodeCounts.Use use : point.uses()) {
+        write(point.uses(), payload);
+        payload.number(point.arguments());
+        payload.text(point.problem());
+    }
+
+    static void write(List<CodeCounts.Use> uses, BlockOutput payload) {
+        payload.number(uses.size());
+        for (CodeCounts.Use use : uses) {
             payload.number(use.unit());
             payload.number(use.instructions());
             payload.number(use.blocks());
             payload.number(use.bytes());
         }
-        payload.number(point.arguments());
-        payload.text(point.problem());
     }
 
     private static void write(PointCounts.Cost cost, BlockOutput payload) {
@@ -91,7 +95,7 @@ final class CodeBlock {
                 : new CodeCounts.Library(payload.text("the name of a jar"), payload.number("a digest"));
     }
 
-    private static List<CodeCounts.Use> uses(BlockInput payload, int units) throws CountsFormatException {
+    static List<CodeCounts.Use> uses(BlockInput payload, int units) throws CountsFormatException {
         List<CodeCounts.Use> uses = new ArrayList<>();
         for (int left = payload.count("methods that a test ran", 4); left > 0; left--) {
             uses.add(new CodeCounts.Use(

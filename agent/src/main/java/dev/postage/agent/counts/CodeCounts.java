@@ -10,9 +10,14 @@ import java.util.Optional;
  * @param units the project's methods and the libraries that a test or listener ran
  * @param points one element for each of {@link RawCounts#points()}, in the same order
  * @param resources the project's main resources; empty if they were not recorded
+ * @param production empty unless the agent has kept scaffolding apart
  */
 public record CodeCounts(
-        List<ClassFile> classFiles, List<Unit> units, List<Point> points, Optional<List<OwnResource>> resources) {
+        List<ClassFile> classFiles,
+        List<Unit> units,
+        List<Point> points,
+        Optional<List<OwnResource>> resources,
+        Optional<ProductionCounts> production) {
 
     public CodeCounts {
         classFiles = List.copyOf(classFiles);
@@ -22,12 +27,12 @@ public record CodeCounts(
 
     /** Code whose resources are unknown. */
     public CodeCounts(List<ClassFile> classFiles, List<Unit> units, List<Point> points) {
-        this(classFiles, units, points, Optional.empty());
+        this(classFiles, units, points, Optional.empty(), Optional.empty());
     }
 
     /** The same code with these resources. */
     public CodeCounts withResources(Optional<List<OwnResource>> found) {
-        return new CodeCounts(classFiles, units, points, found);
+        return new CodeCounts(classFiles, units, points, found, production);
     }
 
     /**

@@ -58,7 +58,11 @@ package dev.postage.agent.counts;
  *                      entries, instructions, blocks, count, then count x (event text, number)). Methods are numbered
  *                      from 0 as they appear, and a new number is followed by three texts. Left out if all are empty
  *   23    resources    count, then count x (name text, 0 if it was not read or else its digest plus 1). Comes after
- *                      all other blocks that add to block 18; left out if resources were not recorded
+ *                      blocks 20 to 22; left out if resources were not recorded
+ *   24    production   for each point of block 9, its scaffolding: four costs of block 19, and a list of units as in
+ *                      block 18. Then count, and count x set-up method: four texts as in block 9, later runs, four
+ *                      costs, details as in blocks 18, 21 and 22, and its scaffolding. Then a list of block 22 for
+ *                      other threads. Comes after blocks 20 to 23; left out if methods were not totalled
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -113,9 +117,10 @@ final class CountsFormat {
     static final int INCLUSIVE = 22;
 
     static final int RESOURCES = 23;
+    static final int PRODUCTION = 24;
 
     /** Raise it with each new type of block; the property tests then demand files that have one. */
-    static final int LAST_TYPE = RESOURCES;
+    static final int LAST_TYPE = PRODUCTION;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

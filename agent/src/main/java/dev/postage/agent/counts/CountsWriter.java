@@ -98,6 +98,10 @@ public final class CountsWriter {
                 OwnResource.write(counts.code().get().resources().get(), payload);
                 file.block(CountsFormat.RESOURCES);
             }
+            if (counts.code().get().production().isPresent()) {
+                ProductionBlock.write(counts.code().get().production().get(), payload);
+                file.block(CountsFormat.PRODUCTION);
+            }
         }
     }
 

@@ -25,13 +25,16 @@ final class InclusiveBlock {
     static void write(CodeCounts code, BlockOutput payload) {
         Map<List<String>, Integer> names = new HashMap<>();
         for (CodeCounts.Point point : code.points()) {
-            write(point, names, payload);
+            write(point.inclusive(), names, payload);
+            if (point.handedOver().isPresent()) {
+                write(point.handedOver().get().details().inclusive(), names, payload);
+            }
         }
     }
 
-    private static void write(CodeCounts.Point point, Map<List<String>, Integer> names, BlockOutput payload) {
-        payload.number(point.inclusive().size());
-        for (InclusiveCost cost : point.inclusive()) {
+    static void write(List<InclusiveCost> costs, Map<List<String>, Integer> names, BlockOutput payload) {
+        payload.number(costs.size());
+        for (InclusiveCost cost : costs) {
             // a record's hashCode would link method handles
             List<String> name = List.of(
                     cost.method().className(),
@@ -52,9 +55,6 @@ final class InclusiveBlock {
                 payload.number(event.getValue());
             }
         }
-        if (point.handedOver().isPresent()) {
-            write(point.handedOver().get().details(), names, payload);
-        }
     }
 
     /** Adds the block to the code of a file. */
@@ -69,6 +69,15 @@ final class InclusiveBlock {
 
     private static CodeCounts.Point read(BlockInput payload, CodeCounts.Point point, List<MethodName> names)
             throws CountsFormatException {
+        List<InclusiveCost> costs = costs(payload, names);
+        Optional<CodeCounts.HandedOver> work = point.handedOver();
+        if (work.isPresent()) {
+            work = Optional.of(work.get().with(read(payload, work.get().details(), names)));
+        }
+        return point.with(work).with(costs);
+    }
+
+    static List<InclusiveCost> costs(BlockInput payload, List<MethodName> names) throws CountsFormatException {
         List<InclusiveCost> costs = new ArrayList<>();
         for (int left = payload.count("costs of methods", 5); left > 0; left--) {
             int name = CodeBlock.below(names.size() + 1L, payload, "a method");
@@ -83,11 +92,7 @@ final class InclusiveBlock {
                     payload.number("blocks"),
                     events(payload)));
         }
-        Optional<CodeCounts.HandedOver> work = point.handedOver();
-        if (work.isPresent()) {
-            work = Optional.of(work.get().with(read(payload, work.get().details(), names)));
-        }
-        return point.with(work).with(costs);
+        return costs;
     }
 
     private static Map<String, Long> events(BlockInput payload) throws CountsFormatException {

@@ -4,8 +4,8 @@ import java.util.Map;
 
 /**
  * What a method of the project, or one call in it, cost in all runs of a test or request. It includes callees and
- * lambdas, but no one-time work. With the agent option {@code methods=lines}, the instructions and objects of a call
- * leave out those of the project's methods, tests and mocks.
+ * lambdas, but no one-time work, and in a file with {@link ProductionCounts} no scaffolding. With the agent option
+ * {@code methods=lines}, the instructions and objects of a call leave out those of the project's methods.
  *
  * @param method for a call, its descriptor ends with a {@link SourceSite}
  * @param entries how often it began while it was not on the stack, including the {@link #DEFERRED} times
@@ -35,6 +35,24 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
      * The bytes of the arrays that it allocated. Most other objects only get their size when the counts are written.
      */
     public static final String ARRAY_BYTES = "arrays";
+
+    /** Its instructions without its callees; only with {@code methods=lines}, and not on a test's own thread. */
+    public static final String OWN = "own.instructions";
+
+    /** The instructions of the mocks and test code that it called, which its cost leaves out. */
+    public static final String SCAFFOLDING = "scaffolding";
+
+    public static final String SCAFFOLDING_OBJECTS = "scaffolding.objects";
+    public static final String SCAFFOLDING_ARRAYS = "scaffolding.arrays";
+
+    /** Its instructions in log lines outside loops, and in the method handles behind the methods of records. */
+    public static final String INCIDENTAL = "incidental";
+
+    /** How many calls mocks have answered for it. */
+    public static final String MOCK_CALLS = "mock.calls";
+
+    /** How often it waited or polled for input; not on a test's own thread. */
+    public static final String TURNS = "turns";
 
     public InclusiveCost {
         events = Map.copyOf(events);

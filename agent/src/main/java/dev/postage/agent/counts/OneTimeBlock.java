@@ -14,7 +14,7 @@ final class OneTimeBlock {
         }
     }
 
-    private static void write(CodeCounts.Point point, BlockOutput payload) {
+    static void write(CodeCounts.Point point, BlockOutput payload) {
         ServiceBlock.write(point.firstOneTime(), payload);
         ServiceBlock.write(point.laterOneTime(), payload);
         if (point.handedOver().isPresent()) {
@@ -31,8 +31,7 @@ final class OneTimeBlock {
         return new CodeCounts(code.classFiles(), code.units(), points);
     }
 
-    private static CodeCounts.Point read(BlockInput payload, CodeCounts.Point point, int metrics)
-            throws CountsFormatException {
+    static CodeCounts.Point read(BlockInput payload, CodeCounts.Point point, int metrics) throws CountsFormatException {
         PointCounts.Cost first = ServiceBlock.cost(payload, metrics);
         PointCounts.Cost later = ServiceBlock.cost(payload, metrics);
         Optional<CodeCounts.HandedOver> work = point.handedOver();

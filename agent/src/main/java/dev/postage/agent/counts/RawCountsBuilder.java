@@ -65,6 +65,11 @@ final class RawCountsBuilder {
                         metrics.orElse(List.of()).size()));
             case CountsFormat.INCLUSIVE ->
                 code = Optional.of(InclusiveBlock.read(payload, present(code, "code", start)));
+            case CountsFormat.PRODUCTION ->
+                code = Optional.of(ProductionBlock.read(
+                        payload,
+                        present(code, "code", start),
+                        metrics.orElse(List.of()).size()));
             case CountsFormat.ONE_TIME ->
                 code = Optional.of(OneTimeBlock.read(
                         payload,

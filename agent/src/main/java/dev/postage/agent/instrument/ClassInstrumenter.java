@@ -8,7 +8,6 @@ import dev.postage.agent.instrument.clock.ClockCalls;
 import dev.postage.agent.instrument.clock.ClockMethodVisitor;
 import dev.postage.agent.instrument.clock.ContactCalls;
 import dev.postage.agent.instrument.clock.StartupRaceCalls;
-import dev.postage.agent.instrument.lines.Detail;
 import dev.postage.agent.instrument.lines.LineScanner;
 import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.metric.MetricEmitter;
@@ -19,6 +18,7 @@ import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.plan.Detail;
 import dev.postage.agent.instrument.plan.MeteredClass;
 import dev.postage.agent.instrument.rewrite.BenchmarkStubVisitor;
 import dev.postage.agent.instrument.rewrite.MutingMethodVisitor;
@@ -116,8 +116,8 @@ public final class ClassInstrumenter {
             Optional<LineScanner> lines = detail == Detail.LINES || detail == Detail.CALLS
                     ? Optional.of(LineScanner.of(reader))
                     : Optional.empty();
-            Optional<MeteredClass> meters = detail == Detail.METHODS || detail == Detail.CALLS
-                    ? Optional.of(new MeteredClass(classFile))
+            Optional<MeteredClass> meters = detail != Detail.NONE && detail != Detail.LINES
+                    ? Optional.of(new MeteredClass(classFile, detail))
                     : Optional.empty();
             return instrument(reader, clock, metrics, lines, meters);
         } catch (ClassTooLargeException e) {

@@ -17,7 +17,9 @@ import dev.postage.agent.instrument.rewrite.MutingMethodVisitor;
 import dev.postage.agent.instrument.scan.Intrinsics;
 import dev.postage.agent.instrument.scan.MethodFacts;
 import dev.postage.agent.library.Jmh;
+import dev.postage.agent.library.Libraries;
 import java.util.Optional;
+import java.util.Set;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
@@ -85,7 +87,7 @@ final class ClassRewriter extends ClassVisitor {
         if (body == Intrinsics.Body.COUNTED) {
             MethodPlan plan = new MethodPlan(scan.context(), facts, access, name, descriptor, false);
             if (meters.isPresent() && fallback.splits(name, descriptor)) {
-                plan.callbacks().meterIn(meters.get());
+                plan.callbacks().meterIn(meters.get(), plan.constructor() && declaresTests());
             }
             MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
             return MainLocalsVisitor.around(
@@ -101,6 +103,15 @@ final class ClassRewriter extends ClassVisitor {
                         ClassMetrics.NONE,
                         new MetricEmitter[0])
                 : next;
+    }
+
+    private boolean declaresTests() {
+        for (MethodFacts method : scan.facts()) {
+            if (Libraries.isTest(Set.of(), method.annotations, 0, "", "")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private MethodVisitor byLine(CountingMethodVisitor counting, MethodPlan plan) {

@@ -164,14 +164,6 @@ public final class Libraries {
         return matchesAny(PROXIES, className);
     }
 
-    /** Whether the class with this internal name receives the calls of mocks. */
-    public static boolean isMockHandler(String className) {
-        return className.startsWith("org/mockito/internal/creation/bytebuddy/MockMethod")
-                || className.startsWith("io/mockk/proxy/jvm/advice/")
-                || className.equals("org/easymock/internal/ObjectMethodsFilter")
-                || (className.startsWith("org/spockframework/mock/runtime/") && className.contains("Interceptor"));
-    }
-
     /** Whether a compiler generated a static method named {@code helper} to call the default method {@code method}. */
     public static boolean isDefaultMethodHelper(String helper, String method) {
         for (Library library : ALL) {

@@ -31,6 +31,7 @@ import java.util.Optional;
  */
 public final class AgentHooks extends PostageHooks {
     private static final String DELIVERY = "(a delivery point)";
+    private static final String SET_UP = "(a set-up method)";
     private static final int DELIVERY_END = 2;
 
     private final Instrumentation instrumentation;
@@ -142,6 +143,32 @@ public final class AgentHooks extends PostageHooks {
             points.leaves(state, thrown);
         } catch (RuntimeException | Error e) {
             coverage.failed(DELIVERY, "its cost could not be counted separately:  " + e);
+        }
+    }
+
+    @Override
+    protected void setUpBegins(PostageThread state, int classNumber, int method, Object self) {
+        try {
+            points.setUps.enters(state, classNumber, method, self);
+        } catch (RuntimeException | Error e) {
+            coverage.failed(SET_UP, "its cost could not be counted separately: " + e);
+        }
+    }
+
+    @Override
+    protected void setUpEnds(PostageThread state, boolean thrown) {
+        try {
+            points.setUps.leaves(state, thrown);
+        } catch (RuntimeException | Error e) {
+            coverage.failed(SET_UP, "its cost could not be counted separately: " + e);
+        }
+    }
+
+    @Override
+    protected void backgroundBegins(PostageThread state) {
+        state.runsTests = state.thread == main;
+        if (!state.runsTests) {
+            points.background.addThread(state);
         }
     }
 
@@ -278,6 +305,9 @@ public final class AgentHooks extends PostageHooks {
 
     @Override
     protected void ends(PostageThread state) {
+        if (state.ownMeter != null) {
+            state.ownMeter.ended = true;
+        }
         try {
             marks.ends(state);
         } finally {

@@ -18,15 +18,15 @@ import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.instrument.classfile.ClassFileHeader;
 import dev.postage.agent.instrument.classfile.InstrumentationException;
-import dev.postage.agent.instrument.lines.Detail;
 import dev.postage.agent.instrument.lines.LineClasses;
 import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.metric.ExtraMetric;
+import dev.postage.agent.instrument.plan.Detail;
 import dev.postage.agent.instrument.rewrite.AgentLaunchVisitor;
 import dev.postage.agent.instrument.rewrite.UncountedCodeTracer;
 import dev.postage.agent.instrument.rewrite.UncountedPassTracer;
-import dev.postage.agent.library.Libraries;
 import dev.postage.agent.library.LibraryCheck;
+import dev.postage.agent.library.Scaffolding;
 import dev.postage.agent.library.handler.HandlerNames;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
@@ -54,7 +54,10 @@ public final class CountingTransformer implements ClassFileTransformer {
         ORDINARY,
         HIDDEN,
         /** A class of {@code java.base} that is being retransformed. */
-        STARTUP
+        STARTUP,
+
+        /** A class outside the JDK that another agent is retransforming, usually to mock it. */
+        RETRANSFORMED
     }
 
     private final ClassFilter filter;
@@ -103,14 +106,14 @@ public final class CountingTransformer implements ClassFileTransformer {
         this.startup = startup;
         this.startupWriter = startupWriter;
         for (InstrumentedClass type : startup.all()) {
-            reserve(registry.add(type.sites(), Optional.empty()), type);
+            reserve(registry.add(type.sites(), Optional.empty()), type, false);
         }
     }
 
-    private static void reserve(int number, InstrumentedClass type) {
+    private static void reserve(int number, InstrumentedClass type, boolean mainCode) {
         PostagePages.reserve(number, type.extent().slots());
         if (PostageMethodCosts.on) {
-            MethodMeters.describe(number, type.sites().sites());
+            MethodMeters.describe(number, type.sites().sites(), mainCode);
         }
     }
 
@@ -125,7 +128,9 @@ public final class CountingTransformer implements ClassFileTransformer {
         PostageThread state = PostageThreads.mute();
         try {
             byte[] original = loader == null ? startup.original(className, classFile) : classFile;
-            Source source = redefined != null && module == Object.class.getModule() ? Source.STARTUP : Source.ORDINARY;
+            Source source = redefined != null && module == Object.class.getModule()
+                    ? Source.STARTUP
+                    : redefined != null && loader != null ? Source.RETRANSFORMED : Source.ORDINARY;
             byte[] instrumented = instrumentNamed(className, Optional.ofNullable(loader), domain, original, source);
             return instrumented == null && original != classFile ? original : instrumented;
         } finally {
@@ -158,6 +163,9 @@ public final class CountingTransformer implements ClassFileTransformer {
         ClassInstrumenter.initializeRarelyUsed();
         ConstantPatcher.initializeRarelyUsed();
         lines.prepare();
+        if (PostageMethodCosts.on) {
+            Class.forName(Scaffolding.class.getName());
+        }
         Class.forName(Source.class.getName());
         Class.forName(HandlerNames.class.getName());
         try (InputStream in = CountingTransformer.class.getResourceAsStream("CountingTransformer.class")) {
@@ -223,7 +231,8 @@ public final class CountingTransformer implements ClassFileTransformer {
                     : uncounted(className, classFile);
         }
         try {
-            InstrumentedClass instrumented = fromCacheOrInstrument(className, domain, classFile);
+            Detail detail = detailOf(className, domain, classFile, source);
+            InstrumentedClass instrumented = fromCacheOrInstrument(className, domain, classFile, detail);
             if (source == Source.STARTUP && startupWriter.isPresent()) {
                 startupWriter.get().add(className, classFile, instrumented);
             }
@@ -235,7 +244,7 @@ public final class CountingTransformer implements ClassFileTransformer {
             } else if (loader.isPresent() && origins.isPresent() && HandlerNames.isLambda(className)) {
                 origins.get().addLambda(number, classFile);
             }
-            reserve(number, instrumented);
+            reserve(number, instrumented, detail == Detail.CALLS);
             coverage.counted(name, instrumented.extent().methods(), source == Source.HIDDEN, instrumented.tooLarge());
             byte[] counting = instrumented.withClassNumber(number);
             return instrumented.tooLarge().isEmpty()
@@ -271,18 +280,32 @@ public final class CountingTransformer implements ClassFileTransformer {
         return traced;
     }
 
-    private InstrumentedClass fromCacheOrInstrument(String className, ProtectionDomain domain, byte[] original) {
+    private Detail detailOf(String className, ProtectionDomain domain, byte[] classFile, Source source) {
+        if (!PostageMethodCosts.on) {
+            return lines.detailOf(className, classFile, false);
+        }
+        if (Scaffolding.isEntry(className)) {
+            return Detail.SCAFFOLDING;
+        }
+        if (ClassOrigins.isTestCode(className, domain)) {
+            return Detail.TESTS;
+        }
+        boolean main = ClassOrigins.isMainCode(className, domain);
+        boolean spied = source == Source.RETRANSFORMED && !Scaffolding.isTestTool(className);
+        return !main && (spied || Scaffolding.implementsMainCode(className))
+                ? Detail.PRODUCTION
+                : lines.detailOf(className, classFile, main);
+    }
+
+    private InstrumentedClass fromCacheOrInstrument(
+            String className, ProtectionDomain domain, byte[] original, Detail detail) {
         if (origins.isPresent()) {
             origins.get().loading(className, domain);
         }
         String points = instrumenter.inspect(className, original);
         byte[] classFile = origins.isEmpty() ? original : origins.get().withTestsMarked(original, domain);
         ClassMetrics extra = ClassMetrics.of(metrics, className, classFile);
-        boolean metered = PostageMethodCosts.on && ClassOrigins.isMainCode(className, domain);
-        // the main code must not pay for the tests and mocks that it calls
-        boolean ofTests = PostageMethodCosts.byLine
-                && (ClassOrigins.isTestCode(className, domain) || Libraries.isMockHandler(className));
-        Detail detail = ofTests ? Detail.METHODS : lines.detailOf(className, classFile, metered);
+
         byte[] key = extra.cacheKey(classFile, detail == Detail.NONE ? points : points + " " + detail.name());
         InstrumentedClass instrumented = cache.find(key).orElse(null);
         if (instrumented == null) {

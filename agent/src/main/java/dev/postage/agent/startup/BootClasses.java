@@ -93,6 +93,7 @@ public final class BootClasses {
         lazy("PostageLayout"),
         early("PostageMethodMeter"),
         early("PostageMethodCosts"),
+        early("PostageScaffolding"),
         early("PostageCounters"),
         early("PostageAllocations"),
         early("PostageNatives"),

@@ -3,11 +3,11 @@ package dev.postage.agent.instrument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.agent.instrument.lines.Detail;
 import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.plan.Detail;
 import dev.postage.agent.instrument.plan.TestMethods;
 import java.io.IOException;
 import java.io.InputStream;

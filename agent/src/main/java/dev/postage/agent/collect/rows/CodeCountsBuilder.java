@@ -1,5 +1,6 @@
 package dev.postage.agent.collect.rows;
 
+import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.collect.classes.ClassOrigins;
 import dev.postage.agent.collect.classes.CodeLocation;
 import dev.postage.agent.collect.totals.CodeUse;
@@ -9,6 +10,7 @@ import dev.postage.agent.collect.totals.MethodMeters;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MethodSite;
 import dev.postage.agent.sites.SiteRegistry;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Names the code that tests and listeners ran, for the counts file. */
 public final class CodeCountsBuilder {
@@ -25,6 +28,8 @@ public final class CodeCountsBuilder {
     private final Map<Long, Integer> indexes = new HashMap<>();
     private final List<CodeCounts.Unit> units = new ArrayList<>();
     private final List<CodeCounts.Point> points = new ArrayList<>();
+    private final List<ProductionCounts.Scaffolding> scaffolding = new ArrayList<>();
+    private final List<ProductionCounts.SetUp> setUps = new ArrayList<>();
 
     public CodeCountsBuilder(SiteRegistry registry, ClassOrigins origins, MethodMeters methods) {
         this.methods = methods;
@@ -35,6 +40,14 @@ public final class CodeCountsBuilder {
     /** Adds the next point. */
     void add(CodeCounts.Point point) {
         points.add(point);
+    }
+
+    void add(ProductionCounts.Scaffolding ofPoint) {
+        scaffolding.add(ofPoint);
+    }
+
+    void add(ProductionCounts.SetUp setUp) {
+        setUps.add(setUp);
     }
 
     /** Names the details of a first run and of the later ones. */
@@ -73,7 +86,11 @@ public final class CodeCountsBuilder {
         return new CodeCounts.Method(new MethodName(sites.className(), method.name(), method.descriptor()));
     }
 
-    public CodeCounts build() {
-        return new CodeCounts(origins.ownClassFiles(), units, points).withResources(origins.ownResources());
+    /** Builds the counts, given the readings of the meters that belong to no row. */
+    public CodeCounts build(CodeUse background) {
+        Optional<ProductionCounts> production = PostageMethodCosts.on
+                ? Optional.of(new ProductionCounts(scaffolding, setUps, methods.named(background)))
+                : Optional.empty();
+        return new CodeCounts(origins.ownClassFiles(), units, points, origins.ownResources(), production);
     }
 }

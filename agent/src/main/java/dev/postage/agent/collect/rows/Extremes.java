@@ -19,8 +19,8 @@ final class Extremes {
 
     /** @param width how many numbers a cost has */
     Extremes(int width) {
-        highest = new long[width];
-        lowest = new long[width];
+        highest = new long[2 * width];
+        lowest = new long[2 * width];
         Arrays.fill(lowest, Long.MAX_VALUE);
     }
 
@@ -57,15 +57,21 @@ final class Extremes {
         }
     }
 
-    PointCounts.Cost highest() {
-        return new InvocationCost(highest, null, InvocationDetails.NONE).counts();
+    PointCounts.Cost highest(boolean withScaffolding) {
+        return counts(highest, withScaffolding);
     }
 
-    PointCounts.Cost lowest() {
+    PointCounts.Cost lowest(boolean withScaffolding) {
         long[] minimum = empty ? new long[lowest.length] : lowest.clone();
         for (RunTotals run : recent) {
             lower(minimum, run);
         }
-        return new InvocationCost(minimum, null, InvocationDetails.NONE).counts();
+        return counts(minimum, withScaffolding);
+    }
+
+    private static PointCounts.Cost counts(long[] both, boolean withScaffolding) {
+        int from = withScaffolding ? 0 : both.length / 2;
+        return new InvocationCost(Arrays.copyOfRange(both, from, from + both.length / 2), null, InvocationDetails.NONE)
+                .counts();
     }
 }

@@ -2,6 +2,7 @@ package dev.postage.agent.collect.rows;
 
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.ProductionCounts;
 import java.util.Optional;
 
 /** The work that all runs of one test have handed to other threads. Thread-safe. */
@@ -25,10 +26,10 @@ public final class HandedOverCosts {
     /** Adds a run with the cost of its own thread, and returns its totals, to be passed to {@link #grow}. */
     synchronized RunTotals add(InvocationCost own, boolean isFirst, boolean mayGrow) {
         if (isFirst) {
-            firstRun = new RunTotals(own.totals, 1);
+            firstRun = new RunTotals(own, 1);
             return firstRun;
         }
-        RunTotals run = new RunTotals(own.totals.clone(), 1);
+        RunTotals run = new RunTotals(own, 1);
         extremes.add(run, mayGrow);
         return run;
     }
@@ -43,6 +44,20 @@ public final class HandedOverCosts {
         extremes.grew(run);
     }
 
+    /** The scaffolding on all threads, given the costs and extremes of the row's own thread. */
+    synchronized ProductionCounts.Scaffolding scaffolding(
+            InvocationCost ownFirst, InvocationCost ownLater, Extremes own, CodeCountsBuilder code) {
+        InvocationCost inFirst = ownFirst.scaffolding().plus(first.scaffolding());
+        InvocationCost inLater = ownLater.scaffolding().plus(later.scaffolding());
+        Extremes all = firstRun == null ? own : extremes;
+        return new ProductionCounts.Scaffolding(
+                inFirst.counts(),
+                inLater.counts(),
+                all.lowest(false),
+                all.highest(false),
+                code.point(inFirst.details, inLater.details).uses());
+    }
+
     /** Empty if the work of no run was followed. */
     synchronized Optional<CodeCounts.HandedOver> counts(CodeCountsBuilder code) {
         return firstRun == null
@@ -50,8 +65,8 @@ public final class HandedOverCosts {
                 : Optional.of(new CodeCounts.HandedOver(
                         first.counts(),
                         later.counts(),
-                        extremes.lowest(),
-                        extremes.highest(),
+                        extremes.lowest(true),
+                        extremes.highest(true),
                         code.point(first.details, later.details),
                         unfinished));
     }

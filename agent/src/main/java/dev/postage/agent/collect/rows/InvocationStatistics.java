@@ -1,9 +1,11 @@
 package dev.postage.agent.collect.rows;
 
+import dev.postage.agent.boot.PostageMethodCosts;
+import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.InvocationCost;
-import dev.postage.agent.collect.totals.InvocationDetails;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.ServiceCounts;
 import java.util.List;
 
@@ -81,7 +83,7 @@ public final class InvocationStatistics {
             first = cost;
         } else {
             later = later.plus(cost);
-            extremes.add(new RunTotals(cost.totals, 1), false);
+            extremes.add(new RunTotals(cost, 1), false);
         }
         return runs == 1;
     }
@@ -95,7 +97,7 @@ public final class InvocationStatistics {
      */
     public synchronized RunTotals addRequest(
             InvocationCost cost, InvocationCost handedOver, int messages, boolean failed) {
-        RunTotals run = new RunTotals(new long[width()], runs == 0 ? 1 : messages);
+        RunTotals run = new RunTotals(InvocationCost.zero(width()), runs == 0 ? 1 : messages);
         if (runs == 0) {
             firstRequest = run;
         } else {
@@ -137,27 +139,44 @@ public final class InvocationStatistics {
 
     /** Adds this point to the lists of the counts file, unless no run has ended. */
     public void addTo(List<PointCounts> counts, List<ServiceCounts.Row> rows, CodeCountsBuilder code) {
-        InvocationDetails ofFirst;
-        InvocationDetails ofLater;
+        InvocationCost ofFirst;
+        InvocationCost ofLater;
         synchronized (this) {
             if (runs == 0) {
                 return;
             }
-            counts.add(new PointCounts(
-                    className,
-                    method,
-                    runs,
-                    thrown,
-                    first.counts(),
-                    later.counts(),
-                    extremes.lowest(),
-                    extremes.highest(),
-                    sourceName));
+            counts.add(counts());
             rows.add(new ServiceCounts.Row(kind, nested, firstHandedOver.counts(), laterHandedOver.counts()));
-            ofFirst = first.details;
-            ofLater = later.details;
+            ofFirst = first;
+            ofLater = later;
         }
         // this reads jars, for which requests must not wait
-        code.add(code.point(ofFirst, ofLater).with(handedOver.counts(code)));
+        code.add(code.point(ofFirst.details, ofLater.details).with(handedOver.counts(code)));
+        if (PostageMethodCosts.on) {
+            code.add(handedOver.scaffolding(ofFirst, ofLater, extremes, code));
+        }
+    }
+
+    /** Adds this set-up method to the counts file, if it has run any main code. */
+    public synchronized void addAsSetUp(CodeCountsBuilder code) {
+        if (first.details.inclusive != CodeUse.NONE || later.details.inclusive != CodeUse.NONE) {
+            code.add(new ProductionCounts.SetUp(
+                    counts(),
+                    code.point(first.details, later.details),
+                    handedOver.scaffolding(first, later, extremes, code)));
+        }
+    }
+
+    private PointCounts counts() {
+        return new PointCounts(
+                className,
+                method,
+                runs,
+                thrown,
+                first.counts(),
+                later.counts(),
+                extremes.lowest(true),
+                extremes.highest(true),
+                sourceName);
     }
 }

@@ -2,6 +2,7 @@ package dev.postage.agent.collect.snapshot;
 
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageSheet;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageTree;
@@ -47,7 +48,7 @@ public final class ThreadSnapshot {
         delivers |= state.hasDelivered;
         if (state.callTree != null) {
             copy(state.callTree, allocatedBytes, byPath);
-        } else if (state.currentInvocation == null && state.endedInvocations == null) {
+        } else if (state.currentInvocation == null && state.endedInvocations == null && state.setUp == null) {
             copy(PostagePages.of(state, null), allocatedBytes);
         } else {
             pages = new long[0][];
@@ -125,8 +126,9 @@ public final class ThreadSnapshot {
     /** Adds the counters of a request's slice that has ended. */
     void add(PostageSlice ended) {
         if (ended.tree == null) {
-            add(ended.sheet.pages, ThreadCounts.VM_BYTES_UNKNOWN);
-            add(ended.sheet.oneTime.pages, 0);
+            for (PostageSheet part : ended.sheet.parts()) {
+                add(part.pages, ThreadCounts.VM_BYTES_UNKNOWN);
+            }
         } else {
             add(ended.tree, ThreadCounts.VM_BYTES_UNKNOWN);
         }
@@ -143,6 +145,10 @@ public final class ThreadSnapshot {
         if (state.endedInvocations != null) {
             add(state.endedInvocations.pages, 0);
         }
+        PostageExecution setUp = state.setUp;
+        if (setUp != null) {
+            addRunning(state, setUp);
+        }
         for (PostageExecution open = state.currentInvocation; open != null; open = open.around) {
             if (withRequests || (open instanceof PostageSlice slice && slice.isBackground())) {
                 addRunning(state, open);
@@ -153,8 +159,9 @@ public final class ThreadSnapshot {
     /** Adds the sheet of an invocation that a thread is in, if it has one. */
     public void addRunning(PostageThread state, PostageExecution open) {
         if (open.sheet != null) {
-            add(PostagePages.of(state, open.sheet), 0);
-            add(PostagePages.of(state, open.sheet.oneTime), 0);
+            for (PostageSheet part : open.sheet.parts()) {
+                add(PostagePages.of(state, part), 0);
+            }
         }
     }
 

@@ -92,7 +92,7 @@ public final class CodeUse {
         }
 
         CodeUse build() {
-            return new CodeUse(Arrays.copyOf(rows, length));
+            return length == 0 ? NONE : new CodeUse(Arrays.copyOf(rows, length));
         }
     }
 }

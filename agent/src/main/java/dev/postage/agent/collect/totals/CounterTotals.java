@@ -26,6 +26,7 @@ public final class CounterTotals {
 
     public final BufferReader buffers;
     public final MethodMeters methods = new MethodMeters();
+    public final BackgroundMeters background = new BackgroundMeters(methods);
 
     private final Instrumentation vm;
     private final SiteRegistry registry;
@@ -62,16 +63,28 @@ public final class CounterTotals {
 
     /** The cost so far on a sheet that another thread has borrowed. */
     public InvocationCost soFar(PostageThread state, PostageSheet sheet) {
-        return new CostBuilder(this)
+        InvocationCost cost = new CostBuilder(this)
                 .read(PostagePages.of(state, sheet))
                 .build(new CostBuilder(this).read(PostagePages.of(state, sheet.oneTime)), methods.read(sheet));
+        return sheet.scaffolding == sheet
+                ? cost
+                : plus(cost, new CostBuilder(this).read(PostagePages.of(state, sheet.scaffolding)));
     }
 
     /** The cost on a sheet, whose counts are moved to another. No thread may be counting on either. */
     public InvocationCost drain(PostageSheet sheet, PostageSheet target) {
-        return new CostBuilder(this)
-                .drain(sheet, target)
+        InvocationCost cost = new CostBuilder(this)
+                .drain(sheet, target.production)
                 .build(new CostBuilder(this).drain(sheet.oneTime, target.oneTime), methods.read(sheet));
+        return sheet.scaffolding == sheet
+                ? cost
+                : plus(cost, new CostBuilder(this).drain(sheet.scaffolding, target.scaffolding));
+    }
+
+    private InvocationCost plus(InvocationCost production, CostBuilder scaffolding) {
+        InvocationCost more = scaffolding.build(new CostBuilder(this), CodeUse.NONE);
+        return production.plus(more.with(new InvocationDetails(
+                more.details.oneTime, more.details.code, CodeUse.NONE, more, 0, more.details.problem)));
     }
 
     /**

@@ -55,6 +55,11 @@ public final class InvocationCost {
         return new InvocationCost(totals, statements, other);
     }
 
+    /** The part that production never runs. */
+    public InvocationCost scaffolding() {
+        return details.scaffolding == null ? zero(totals.length) : details.scaffolding;
+    }
+
     /** The totals and statements without one-time work, and without details. */
     public InvocationCost recurring() {
         long[] rest = totals.clone();

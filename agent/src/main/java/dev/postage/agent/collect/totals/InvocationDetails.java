@@ -16,6 +16,9 @@ public final class InvocationDetails {
     /** The readings of {@link MethodMeters}. */
     public final CodeUse inclusive;
 
+    /** The part of the totals and the code that production never runs; null for none. */
+    public final InvocationCost scaffolding;
+
     /** The sum of the digests of their arguments, which does not depend on their order. */
     public final int arguments;
 
@@ -24,10 +27,17 @@ public final class InvocationDetails {
 
     /** @param oneTime not copied */
     public InvocationDetails(long[] oneTime, CodeUse code, int arguments, String problem) {
-        this(oneTime, code, CodeUse.NONE, arguments, problem);
+        this(oneTime, code, CodeUse.NONE, null, arguments, problem);
     }
 
-    InvocationDetails(long[] oneTime, CodeUse code, CodeUse inclusive, int arguments, String problem) {
+    InvocationDetails(
+            long[] oneTime,
+            CodeUse code,
+            CodeUse inclusive,
+            InvocationCost scaffolding,
+            int arguments,
+            String problem) {
+        this.scaffolding = scaffolding;
         this.inclusive = inclusive;
         this.oneTime = oneTime;
         this.code = code;
@@ -49,6 +59,9 @@ public final class InvocationDetails {
                 sums,
                 code.plus(other.code, sign),
                 inclusive.plus(other.inclusive, sign),
+                scaffolding == null || other.scaffolding == null || sign > 0
+                        ? InvocationCost.sum(scaffolding, other.scaffolding)
+                        : scaffolding.minus(other.scaffolding),
                 arguments + sign * other.arguments,
                 problem.isEmpty() ? other.problem : problem);
     }

@@ -5,6 +5,7 @@ import dev.postage.agent.boot.PostageMethodMeter;
 import dev.postage.agent.boot.PostageSheet;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.library.Scaffolding;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
@@ -34,13 +35,20 @@ public final class MethodMeters {
             "socket.bytes.written",
             InclusiveCost.COMPILING,
             InclusiveCost.FIRST_USES,
+            InclusiveCost.OWN,
             "sql.statements",
             "http.calls",
             "socket.roundtrips",
             "exceptions.frames",
             "file.syncs",
             "file.operations",
-            InclusiveCost.ARRAY_BYTES);
+            InclusiveCost.ARRAY_BYTES,
+            InclusiveCost.SCAFFOLDING,
+            InclusiveCost.SCAFFOLDING_OBJECTS,
+            InclusiveCost.SCAFFOLDING_ARRAYS,
+            InclusiveCost.INCIDENTAL,
+            InclusiveCost.MOCK_CALLS,
+            InclusiveCost.TURNS);
 
     private static final String PATTERN = "java.util.regex.Pattern";
     private static final int COLUMN_BITS = 5;
@@ -59,12 +67,17 @@ public final class MethodMeters {
     private final List<MethodName> names = new ArrayList<>();
 
     /** Tells the meters what the slots of a class count, before it can run. */
-    public static void describe(int classNumber, ClassSites sites) {
+    public static void describe(int classNumber, ClassSites sites, boolean mainCode) {
         byte[] columns = new byte[sites.slots()];
         Arrays.fill(columns, IGNORED);
+        int usual = mainCode && PostageMethodCosts.byLine
+                ? PostageMethodMeter.OWN
+                : Scaffolding.runsRecordMethods(sites.className())
+                        ? PostageMethodMeter.INCIDENTAL
+                        : PostageMethodMeter.INSTRUCTIONS;
         for (MethodSite method : sites.methods()) {
             boolean compiles = PostageMethodCosts.byLine && compilesPatterns(sites.className(), method.name());
-            columns[method.slot()] = (byte) (compiles ? PostageMethodMeter.COMPILING : PostageMethodMeter.INSTRUCTIONS);
+            columns[method.slot()] = (byte) (compiles ? PostageMethodMeter.COMPILING : usual);
         }
         for (AllocationSite site : sites.allocations()) {
             boolean pattern = site.type().equals(PATTERN);
@@ -96,27 +109,28 @@ public final class MethodMeters {
      * @param outer the meter that the thread is using, or null
      */
     static void attach(PostageSheet sheet, PostageMethodMeter outer, boolean slice) {
-        if (sheet.ownMeter == null) {
+        if (sheet.ownMeter == null || sheet.ownMeter.ended) {
             sheet.ownMeter = new PostageMethodMeter();
         }
         sheet.ownMeter.clear();
         sheet.ownMeter.ofSlice = slice;
         sheet.meter = outer == null || (slice && outer.ofSlice) ? sheet.ownMeter : outer;
+        sheet.outerFrames = sheet.meter.top;
     }
 
     /** The rows that have ended in a sheet's own meter. Its thread may be waiting in the others. */
     CodeUse read(PostageSheet sheet) {
         PostageMethodMeter meter = sheet.ownMeter;
-        if (meter == null || meter.rows == 1) {
-            return CodeUse.NONE;
-        }
-        long[] cells = meter.cells;
+        return meter == null || meter.rows == 1 ? CodeUse.NONE : read(meter, meter.cells);
+    }
+
+    CodeUse read(PostageMethodMeter meter, long[] cells) {
         long[] row = new long[PostageMethodMeter.WIDTH];
         CodeUse.Builder reading = new CodeUse.Builder();
         for (long entry : sorted(meter, Math.min(meter.rows, cells.length / PostageMethodMeter.WIDTH))) {
             int start = (int) (entry & ((1 << ROW_BITS) - 1)) * PostageMethodMeter.WIDTH;
             System.arraycopy(cells, start, row, 0, row.length);
-            // a thread that wakes up meanwhile subtracts the running totals
+            // a running thread may have spoilt an open call
             if (start > 0
                     && row[PostageMethodMeter.DEPTH] == 0
                     && !isFree(row)
@@ -142,6 +156,9 @@ public final class MethodMeters {
         String[] ofRows = meter.names;
         long[] entries = new long[rows];
         for (int row = 1; row < rows && row < ofRows.length && ofRows[row] != null; row++) {
+            if (ofRows[row].isEmpty()) {
+                continue;
+            }
             Integer id = ids.get(meter.keys[row]);
             if (id == null) {
                 id = names.size();

@@ -3,6 +3,7 @@ package dev.postage.agent.collect.totals;
 import dev.postage.agent.boot.PostageBuffers;
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostageMethodCosts;
+import dev.postage.agent.boot.PostageMethodMeter;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSheet;
 import dev.postage.agent.boot.PostageSlice;
@@ -17,12 +18,13 @@ public final class SheetPool {
     /** Makes the current thread count on an empty sheet, as part of an invocation that is about to begin. */
     public void lend(PostageThread state, PostageExecution execution) {
         PostageSheet sheet = take();
-        sheet.fit();
-        sheet.oneTime.fit();
-        PostageBuffers.lend(sheet);
-        PostageBuffers.lend(sheet.oneTime);
+        for (PostageSheet part : sheet.parts()) {
+            part.fit();
+            PostageBuffers.lend(part);
+        }
         if (PostageMethodCosts.on) {
-            MethodMeters.attach(sheet, state.methodMeter, execution instanceof PostageSlice);
+            PostageMethodMeter outer = state.currentInvocation == null ? null : state.methodMeter;
+            MethodMeters.attach(sheet, outer, execution instanceof PostageSlice);
         }
         execution.outerSheet = state.sheet;
         execution.sheet = sheet;
@@ -40,8 +42,10 @@ public final class SheetPool {
 
     /** Takes back the drained sheet of an invocation. After a stack overflow, a method that is still running may hold its pages. */
     public synchronized void takeBack(PostageExecution execution) {
-        PostageBuffers.takeBack(execution.sheet.oneTime);
-        PostageBuffers.takeBack(execution.sheet);
+        PostageSheet[] parts = execution.sheet.parts();
+        for (int i = parts.length - 1; i >= 0; i--) {
+            PostageBuffers.takeBack(parts[i]);
+        }
         if (size < free.length && !execution.overflowed) {
             free[size++] = execution.sheet;
         }

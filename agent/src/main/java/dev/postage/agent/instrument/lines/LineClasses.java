@@ -1,6 +1,7 @@
 package dev.postage.agent.instrument.lines;
 
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.agent.instrument.plan.Detail;
 import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.agent.library.InlinedLines;
 import java.util.List;

@@ -30,6 +30,19 @@ public final class InvocationCalls {
         CounterCalls.call(mv, DELIVERIES, "generatedTestBegins", "(Ljava/lang/Object;II)V"); // (empty)
     }
 
+    /** Stack: unchanged; a method begins that runs around each test. */
+    static void setUpBegins(MethodVisitor mv, int method) {
+        mv.visitVarInsn(Opcodes.ALOAD, 0); // this
+        CounterCalls.slot(mv, CounterCalls.NO_PAGE, method); // this, class, method
+        CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "setUpBegins", "(Ljava/lang/Object;II)V"); // (empty)
+    }
+
+    /** Stack: unchanged; it ends. */
+    static void setUpEnds(MethodVisitor mv, boolean thrown) {
+        CounterCalls.push(mv, thrown ? 1 : 0); // thrown
+        CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "setUpEnds", "(Z)V"); // (empty)
+    }
+
     /** Stack: unchanged; reports the arguments of a test that has just begun. */
     static void arguments(MethodVisitor mv, int access, String descriptor) {
         int local = (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0;

@@ -3,6 +3,7 @@ package dev.postage.agent.instrument.plan;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.LambdaOwners;
+import dev.postage.agent.library.Scaffolding;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +14,14 @@ import net.bytebuddy.jar.asm.Opcodes;
 public final class MeteredClass {
     private static final String COSTS = "dev/postage/agent/boot/PostageMethodCosts";
 
+    static final String SCAFFOLDING = "dev/postage/agent/boot/PostageScaffolding";
+
+    private final Detail detail;
     private final LambdaOwners owners;
     private final Map<String, Integer> numbers = new HashMap<>();
 
-    public MeteredClass(byte[] classFile) {
+    public MeteredClass(byte[] classFile, Detail detail) {
+        this.detail = detail;
         owners = new LambdaOwners(classFile);
     }
 
@@ -25,37 +30,108 @@ public final class MeteredClass {
         if (plan.direct() || plan.name().equals("<clinit>") || (plan.access() & Opcodes.ACC_BRIDGE) != 0) {
             return Optional.empty();
         }
+        if (!isMainCode()) {
+            return plan.constructor() && detail != Detail.TESTS
+                    ? Optional.empty()
+                    : Optional.of(new Row(plan, plan.name() + plan.descriptor(), "begins"));
+        }
         String[] owner = owners.of(plan.name(), plan.descriptor()).split("\\.", 2);
         return Optional.of(new Row(
+                plan,
                 InclusiveCost.join(plan.className(), owner[0], owner[1]),
                 owner[0].equals(plan.name()) ? "begins" : "lambdaBegins"));
     }
 
+    private boolean isMainCode() {
+        return detail == Detail.METHODS || detail == Detail.CALLS;
+    }
+
+    /** Whether a method runs around each test, as the constructor of a class that declares tests does. */
+    boolean isSetUp(MethodPlan plan, boolean declaresTests) {
+        return detail == Detail.TESTS
+                && (plan.access() & Opcodes.ACC_STATIC) == 0
+                && plan.facts().calling
+                && !plan.facts().thisOverwritten
+                && (plan.constructor() ? declaresTests : Scaffolding.isSetUp(plan.facts().annotations, plan.name()));
+    }
+
+    private void identify(MethodVisitor mv, String name) {
+        numbers.putIfAbsent(name, numbers.size());
+        mv.visitLdcInsn(CounterCalls.CLASS_NUMBER);
+        CounterCalls.push(mv, numbers.get(name));
+    }
+
     /** A method with its lambdas, or a call in them. */
     public final class Row {
+        private final MethodPlan plan;
         private final String name;
         private final String entry;
 
-        private Row(String name, String entry) {
+        /** The callback that has to follow the current call; empty for none. */
+        private String afterCall = "";
+
+        private Row(MethodPlan plan, String name, String entry) {
+            this.plan = plan;
             this.name = name;
             this.entry = entry;
         }
 
         /** The row of a call in this method. */
         public Row call(SourceSite site) {
-            return new Row(site.appendTo(name), "callBegins");
+            return new Row(plan, site.appendTo(name), "callBegins");
         }
 
         public void begins(MethodVisitor mv) {
-            identify(mv); // class, number
-            mv.visitLdcInsn(name); // class, number, name
-            CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;)V"); // (empty)
+            identify(mv, name); // class, number
+            if (isMainCode()) {
+                mv.visitLdcInsn(name); // class, number, name
+                CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;)V"); // (empty)
+                return;
+            }
+            CounterCalls.call(mv, SCAFFOLDING, detail == Detail.PRODUCTION ? "productionBegins" : entry, "(II)V");
+            if (Scaffolding.answersMock(plan.className(), plan.name())) {
+                CounterCalls.call(mv, SCAFFOLDING, "mockAnswers", "()V");
+            }
         }
 
         public void ends(MethodVisitor mv, boolean thrown) {
-            identify(mv); // class, number
+            identify(mv, name); // class, number
             CounterCalls.push(mv, thrown ? 1 : 0); // class, number, thrown
-            CounterCalls.call(mv, COSTS, "ends", "(IIZ)V"); // (empty)
+            String owner = isMainCode() || detail == Detail.TESTS ? COSTS : SCAFFOLDING;
+            CounterCalls.call(mv, owner, detail == Detail.PRODUCTION ? "productionEnds" : "ends", "(IIZ)V");
+        }
+
+        /** Says what kind of call follows. The owner of a dynamic call is that of its bootstrap method. */
+        void beforeCall(MethodVisitor mv, String owner, String callee, boolean isStatic) {
+            if (detail == Detail.TESTS) {
+                beforeTestsCall(mv, owner, isStatic);
+            } else if (isMainCode() && Scaffolding.logs(owner, callee)) {
+                identify(mv, "log line " + numbers.size()); // class, number
+                CounterCalls.call(mv, COSTS, "logBegins", "(II)V"); // (empty)
+                afterCall = "logEnds";
+            } else if (isMainCode() && owner.equals("java/lang/runtime/ObjectMethods")) {
+                CounterCalls.call(mv, COSTS, "recordCallBegins", "()V");
+            } else if (isMainCode() && Scaffolding.polls(owner, callee)) {
+                CounterCalls.call(mv, COSTS, "turnBegins", "()V");
+            }
+        }
+
+        private void beforeTestsCall(MethodVisitor mv, String owner, boolean isStatic) {
+            boolean forwards = Scaffolding.mayForward(owner);
+            if (forwards || (!owner.equals(plan.className()) && Scaffolding.mayRunProduction(owner, isStatic))) {
+                CounterCalls.call(mv, SCAFFOLDING, forwards ? "mayForward" : "callsLibrary", "()V");
+                afterCall = "resumes";
+            } else if (plan.facts().handlers > 0) {
+                // the previous call may have thrown
+                CounterCalls.call(mv, SCAFFOLDING, "resumes", "()V");
+            }
+        }
+
+        void afterCall(MethodVisitor mv) {
+            if (!afterCall.isEmpty()) {
+                CounterCalls.call(mv, isMainCode() ? COSTS : SCAFFOLDING, afterCall, "()V");
+                afterCall = "";
+            }
         }
 
         public void superCallBegins(MethodVisitor mv) {
@@ -63,14 +139,9 @@ public final class MeteredClass {
         }
 
         public void superCallEnds(MethodVisitor mv) {
-            identify(mv); // class, number
-            CounterCalls.call(mv, COSTS, "superCallEnds", "(II)V"); // (empty)
-        }
-
-        private void identify(MethodVisitor mv) {
-            numbers.putIfAbsent(name, numbers.size());
-            mv.visitLdcInsn(CounterCalls.CLASS_NUMBER);
-            CounterCalls.push(mv, numbers.get(name));
+            identify(mv, name); // class, number
+            CounterCalls.push(mv, isMainCode() ? 0 : 1); // class, number, ofTests
+            CounterCalls.call(mv, COSTS, "superCallEnds", "(IIZ)V"); // (empty)
         }
     }
 }

@@ -19,6 +19,7 @@ public final class MethodCallbacks {
     private final boolean test;
     private final boolean generatedTest;
     private final boolean oneTime;
+    private final boolean looksUpMethod;
     private final boolean inside;
     private final boolean task;
     private final boolean acceptsTasks;
@@ -32,6 +33,7 @@ public final class MethodCallbacks {
     private final int innerHandler;
 
     private Optional<MeteredClass.Row> meter = Optional.empty();
+    private boolean setUp;
 
     /** The call that the next instruction makes, if calls are metered too. */
     private Optional<MeteredClass.Row> meteredCall = Optional.empty();
@@ -50,6 +52,9 @@ public final class MethodCallbacks {
                 && !context.byPath()
                 && !plan.objectsOnly()
                 && OneTimeMethods.contains(context.className(), name, descriptor);
+        this.looksUpMethod = context.buffered()
+                && name.equals("getDeclaredMethod")
+                && context.className().equals("java/lang/Class");
         this.inside = context.countsInside(access, name, descriptor, plan.facts());
         this.task = TaskCalls.isTask(access, name, descriptor);
         this.acceptsTasks = (access & Opcodes.ACC_STATIC) == 0
@@ -111,14 +116,30 @@ public final class MethodCallbacks {
             HandlerCalls.dispatched(mv, plan, innerHandler);
         }
 
-        if (meter.isPresent()) {
-            meter.get().begins(mv);
+        if (looksUpMethod) {
+            CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "lookUpBegins", "()V");
+        }
+        if (meter.isPresent() && !beginsAfterSuperCall()) {
+            meterBegins(mv);
         }
     }
 
+    /** No handler could end a set-up that began before that call. */
+    private boolean beginsAfterSuperCall() {
+        return setUp && plan.constructor();
+    }
+
+    private void meterBegins(MethodVisitor mv) {
+        if (setUp) {
+            InvocationCalls.setUpBegins(mv, plan.slot());
+        }
+        meter.orElseThrow().begins(mv);
+    }
+
     /** Has the method totalled with its callees. To be called before any code is emitted. */
-    public void meterIn(MeteredClass type) {
+    public void meterIn(MeteredClass type, boolean declaresTests) {
         meter = type.rowOf(plan);
+        setUp = meter.isPresent() && !isPoint() && type.isSetUp(plan, declaresTests);
     }
 
     /** Has the next call totalled too, if the site is one. */
@@ -129,20 +150,28 @@ public final class MethodCallbacks {
     }
 
     /** Emits the callbacks before a call, which may be the one that initialises {@code this}. */
-    public void callBegins(MethodVisitor mv, boolean initialises) {
-        if (initialises && meter.isPresent()) {
+    public void callBegins(MethodVisitor mv, int opcode, String owner, String callee, boolean initialises) {
+        if (meter.isPresent() && !initialises) {
+            if (meteredCall.isPresent()) {
+                meteredCall.get().begins(mv);
+            }
+            meter.get().beforeCall(mv, owner, callee, opcode == Opcodes.INVOKESTATIC);
+        } else if (meter.isPresent() && !beginsAfterSuperCall()) {
             meter.get().superCallBegins(mv);
-        } else if (meteredCall.isPresent()) {
-            meteredCall.get().begins(mv);
         }
     }
 
     /** Emits the callbacks after that call has returned. */
     public void callEnds(MethodVisitor mv, boolean initialises) {
-        if (initialises && meter.isPresent()) {
+        if (initialises && beginsAfterSuperCall()) {
+            meterBegins(mv);
+        } else if (initialises && meter.isPresent()) {
             meter.get().superCallEnds(mv);
-        } else if (meteredCall.isPresent()) {
-            meteredCall.get().ends(mv, false);
+        } else if (meter.isPresent()) {
+            meter.get().afterCall(mv);
+            if (meteredCall.isPresent()) {
+                meteredCall.get().ends(mv, false);
+            }
         }
         meteredCall = Optional.empty();
     }
@@ -151,6 +180,12 @@ public final class MethodCallbacks {
     public void ends(MethodVisitor mv, boolean thrown) {
         if (meter.isPresent()) {
             meter.get().ends(mv, thrown);
+        }
+        if (setUp) {
+            InvocationCalls.setUpEnds(mv, thrown);
+        }
+        if (looksUpMethod) {
+            CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "lookUpEnds", "()V");
         }
         if (thrown && acceptsTasks) {
             TaskCalls.rejected(mv);

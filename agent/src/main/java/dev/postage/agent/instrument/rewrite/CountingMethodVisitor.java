@@ -260,7 +260,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
         messages.beforeCall(owner, name);
         lambdaTests.before(owner, name, descriptor);
         MetricEmitter.Call measured = new MetricEmitter.Call(opcode, owner, name, descriptor, initialises);
-        plan.callbacks().callBegins(mv, initialises);
+        plan.callbacks().callBegins(mv, opcode, owner, name, initialises);
         metrics.beforeCall(measured);
         call.emit(opcode, owner, name, descriptor, isInterface, initialises);
         metrics.afterCall(measured);
@@ -272,7 +272,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
         metrics.beforeInstruction(Opcodes.INVOKEDYNAMIC);
         countAndSettle(1);
-        plan.callbacks().callBegins(mv, false);
+        plan.callbacks().callBegins(mv, Opcodes.INVOKEDYNAMIC, bootstrap.getOwner(), bootstrap.getName(), false);
         mv.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
         plan.callbacks().callEnds(mv, false);
     }

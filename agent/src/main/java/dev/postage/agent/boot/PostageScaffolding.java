@@ -1,0 +1,152 @@
+package dev.postage.agent.boot;
+
+import jdk.internal.vm.annotation.DontInline;
+
+/**
+ * Keeps apart the work that production never does: test code, mocks and the test runner. The innermost frame of the
+ * thread's {@link PostageMethodMeter} says whose work it is, and the thread swaps its counters when that changes.
+ * Methods are identified as in {@link PostageMethodCosts}, which also ends the frames of test code.
+ */
+public final class PostageScaffolding {
+    static final int FRAME = PostageMethodMeter.NOT_MAIN | PostageMethodMeter.SCAFFOLDING;
+
+    private PostageScaffolding() {}
+
+    /** A method of the scaffolding begins. */
+    @DontInline
+    public static void begins(int classNumber, int number) {
+        PostageThread state = PostageThreads.current();
+        if (state.methodMeter != null) {
+            state.methodMeter.enter(classNumber, number, "", PostageMethodMeter.CALLS, FRAME);
+            follow(state);
+        }
+    }
+
+    /** One ends that is not test code. */
+    @DontInline
+    public static void ends(int classNumber, int number, boolean thrown) {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null && meter.isOnTop(meter.find(classNumber, number))) {
+            PostageMethodCosts.ends(classNumber, number, thrown);
+            meter.afterMock = meter.instructions;
+        } else {
+            PostageMethodCosts.ends(classNumber, number, thrown);
+        }
+    }
+
+    /** {@code Class.getDeclaredMethod} begins. An inline mock calls it from inside the user's own class. */
+    public static void lookUpBegins() {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null && meter.afterMock == meter.instructions) {
+            begins(0, 0);
+        }
+    }
+
+    /** It ends. Class 0 is the JDK's, and so has no other rows. */
+    public static void lookUpEnds() {
+        ends(0, 0, false);
+    }
+
+    /** A mocking library answers a call. */
+    public static void mockAnswers() {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null) {
+            meter.addRare(PostageMethodMeter.MOCK_CALLS, 1);
+        }
+    }
+
+    /** Test code calls the main code, or a library that may run its mappings and queries. Set-up only prepares data. */
+    @DontInline
+    public static void callsLibrary() {
+        PostageThread state = PostageThreads.current();
+        if (state.methodMeter != null) {
+            setScaffolding(state, state.setUp != null && state.methodMeter.mainFrames == 0);
+        }
+    }
+
+    /** Test code makes a call that only counts if it passes on one from the main code, as a wrapper does. */
+    @DontInline
+    public static void mayForward() {
+        PostageThread state = PostageThreads.current();
+        if (state.methodMeter != null) {
+            setScaffolding(state, state.methodMeter.mainFrames == 0);
+        }
+    }
+
+    /** Test code goes on with its own work. */
+    @DontInline
+    public static void resumes() {
+        PostageThread state = PostageThreads.current();
+        if (state.methodMeter != null && !state.methodMeter.paused) {
+            setScaffolding(state, true);
+        }
+    }
+
+    private static void setScaffolding(PostageThread state, boolean value) {
+        if (state.methodMeter.topHas(PostageMethodMeter.NOT_MAIN)) {
+            state.methodMeter.setFlag(PostageMethodMeter.SCAFFOLDING, value);
+            follow(state);
+        }
+    }
+
+    /** A library's method begins that counts even if scaffolding calls it. Only its outermost call gets a frame. */
+    @DontInline
+    public static void productionBegins(int classNumber, int number) {
+        PostageThread state = PostageThreads.current();
+        PostageMethodMeter meter = state.methodMeter;
+        if (meter != null) {
+            int row = meter.rowFor(classNumber, number, "");
+            if (meter.cells[row + PostageMethodMeter.CALLS]++ == 0 && meter.paused) {
+                meter.push(row, PostageMethodMeter.NOT_MAIN);
+                callsLibrary();
+            }
+        }
+    }
+
+    /** It ends. */
+    @DontInline
+    public static void productionEnds(int classNumber, int number, boolean thrown) {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null && --meter.cells[meter.find(classNumber, number) + PostageMethodMeter.CALLS] == 0) {
+            PostageMethodCosts.ends(classNumber, number, thrown);
+        }
+    }
+
+    /** Makes a thread that has a meter count where its innermost frame says. A request begins as production. */
+    static void follow(PostageThread state) {
+        PostageSheet sheet = state.sheet;
+        PostageMethodMeter meter = state.methodMeter;
+        boolean scaffolding = meter.topHas(PostageMethodMeter.SCAFFOLDING)
+                && (sheet == null || meter.top > sheet.production.outerFrames);
+        meter.pause(scaffolding);
+        if (sheet != null && scaffolding != (sheet == sheet.scaffolding)) {
+            PostagePages.use(state, scaffolding ? sheet.scaffolding : sheet.production);
+        }
+    }
+
+    /** A method begins that runs before or after each test; {@code method} is its first slot. Calls nest. */
+    public static void setUpBegins(Object self, int classNumber, int method) {
+        PostageThread state = PostageThreads.current();
+        if (state.setUpDepth++ == 0 && state.primaryCounters == null && state.sheet == null) {
+            PostageThread muted = PostageThreads.mute();
+            try {
+                PostageThreads.hooks.setUpBegins(state, classNumber, method, self);
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+    }
+
+    /** It ends. A constructor may throw before it has reported its beginning. */
+    public static void setUpEnds(boolean thrown) {
+        PostageThread state = PostageThreads.current();
+        if (state.setUpDepth > 0 && --state.setUpDepth == 0 && state.setUp != null) {
+            PostageThread muted = PostageThreads.mute();
+            try {
+                PostageThreads.hooks.setUpEnds(state, thrown);
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+    }
+}
