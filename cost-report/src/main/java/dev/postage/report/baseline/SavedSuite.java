@@ -64,6 +64,7 @@ public record SavedSuite(
      * @param ownThread whether it is a test that was counted without the work that it hands over
      * @param accepted if it has drifted past a gate that is not strict, its own cost per run before that or now, whichever is lower. Small steps add up from there
      * @param data the digest of its test data; empty if it has none, or if that is unknown. See also {@link SavedSuite#FAILED}
+     * @param scaffolding what its totals leave out; empty if they include the scaffolding
      */
     public record Details(
             Counts oneTime,
@@ -71,13 +72,18 @@ public record SavedSuite(
             Optional<Request> request,
             boolean ownThread,
             Optional<Counts> accepted,
-            Optional<String> data) {
+            Optional<String> data,
+            Optional<Counts> scaffolding) {
         Details(Counts oneTime, int arguments, Optional<Request> request, boolean ownThread) {
-            this(oneTime, arguments, request, ownThread, Optional.empty(), Optional.empty());
+            this(oneTime, arguments, request, ownThread, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         Details withData(Optional<String> digest) {
-            return new Details(oneTime, arguments, request, ownThread, accepted, digest);
+            return new Details(oneTime, arguments, request, ownThread, accepted, digest, scaffolding);
+        }
+
+        Details withScaffolding(Optional<Counts> leftOut) {
+            return new Details(oneTime, arguments, request, ownThread, accepted, data, leftOut);
         }
     }
 
@@ -93,6 +99,11 @@ public record SavedSuite(
         /** As in {@link Details}. */
         public Optional<Request> request() {
             return details.flatMap(Details::request);
+        }
+
+        /** As in {@link Details}. */
+        public Optional<Counts> scaffolding() {
+            return details.flatMap(Details::scaffolding);
         }
 
         /** Its totals without one-time work. */
@@ -125,7 +136,8 @@ public record SavedSuite(
                                             each.cheapest().plus(perRun).positivePart())),
                             known.ownThread(),
                             known.accepted().map(perRun::plus),
-                            known.data())));
+                            known.data(),
+                            known.scaffolding())));
         }
 
         private Entry moved(Counts drift, boolean strict) {
@@ -148,7 +160,8 @@ public record SavedSuite(
                             known.request(),
                             known.ownThread(),
                             strict ? Optional.empty() : Optional.of(accepted),
-                            known.data())));
+                            known.data(),
+                            known.scaffolding())));
         }
     }
 
@@ -185,7 +198,12 @@ public record SavedSuite(
 
     /** The entry for a test's first runs ({@link Phase#COLD}) or later runs, under either of its names and with its drift. */
     public Optional<Entry> find(TestCost test, Phase phase) {
-        return findAsWritten(test, phase).map(entry -> entry.moved(drift.of(entry.name(), entry.costs()), strict));
+        return findAsWritten(test, phase)
+                .map(entry -> entry.moved(drift.of(entry.name(), entry.costs()), strict))
+                // with call paths, for example, the agent cannot keep the scaffolding apart
+                .map(entry -> test.whole().isEmpty() && entry.scaffolding().isPresent()
+                        ? entry.adjusted(entry.scaffolding().get(), Counts.ZERO)
+                        : entry);
     }
 
     /** The same without its drift. */
@@ -197,11 +215,19 @@ public record SavedSuite(
                 .map(key -> new Entry(key, file.scenarios().get(key), Optional.ofNullable(details.get(key))));
     }
 
-    /** Leaves the work of other threads out of each test whose entry lacks it too. */
+    /** Gives each row what its entry covers, which may include scaffolding, or lack the work of other threads. */
     public SuiteCost comparable(SuiteCost suite) {
         return suite.withTests(suite.tests().stream()
+                .filter(test -> format.judgesMainCode() || !test.isSetUp())
+                .map(test -> includesScaffolding(test) ? test.withScaffolding() : test)
                 .map(test -> hasOwnThreadOnly(test) ? test.onOwnThread() : test)
                 .toList());
+    }
+
+    private boolean includesScaffolding(TestCost test) {
+        return findAsWritten(test, Phase.COLD)
+                .map(entry -> entry.scaffolding().isEmpty())
+                .orElse(!format.judgesMainCode());
     }
 
     private boolean hasOwnThreadOnly(TestCost test) {
@@ -213,6 +239,12 @@ public record SavedSuite(
 
     /** Whether a test of this suite ran with other data than in the baseline, or got further, so that its cost says nothing about the code. */
     public boolean hasOtherData(TestCost test, SuiteCost suite) {
+        if (test.isSetUp()) {
+            // one more test only repeats it, but a parameterised class may give it other input
+            return hasOtherSources(test, suite)
+                    || (hasOtherRuns(test)
+                            && suite.tests().stream().filter(test::prepares).allMatch(this::hasOtherRuns));
+        }
         return format.followsTests()
                 && test.row().kind() == RowKind.TEST
                 && (hasOtherRuns(test) || hasOtherSources(test, suite) || isRepaired(test));
@@ -254,12 +286,15 @@ public record SavedSuite(
 
     /** How many tests and listeners it has. */
     public long tests() {
-        return file.scenarios().keySet().stream().filter(SavedSuite::isFirst).count();
+        return file.scenarios().keySet().stream()
+                .filter(key -> isFirst(key) && kind(key) != RowKind.SET_UP)
+                .count();
     }
 
-    /** The names of the entries whose rows a suite lacks. */
+    /** The names of the entries whose rows a suite lacks, without those of set-up methods. */
     public Set<String> absentFrom(SuiteCost suite) {
         Set<String> absent = new TreeSet<>(file.scenarios().keySet());
+        absent.removeIf(key -> kind(key) == RowKind.SET_UP);
         for (Phase phase : List.of(Phase.COLD, Phase.STEADY)) {
             suite.tests()
                     .forEach(test -> findAsWritten(test, phase).map(Entry::name).ifPresent(absent::remove));

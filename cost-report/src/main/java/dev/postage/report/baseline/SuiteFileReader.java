@@ -39,6 +39,7 @@ final class SuiteFileReader {
             case "baseline-version 5" -> SuiteFormat.of(5);
             case "baseline-version 6" -> SuiteFormat.of(6);
             case "baseline-version 7" -> SuiteFormat.of(7);
+            case "baseline-version 8" -> SuiteFormat.of(8);
             default -> SuiteFormat.CURRENT;
         };
         Header.read(lines, "baseline-version " + format.version());

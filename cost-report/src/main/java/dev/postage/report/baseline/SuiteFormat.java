@@ -12,6 +12,7 @@ package dev.postage.report.baseline;
  * @param waivesOutliers whether the only test that grew among many unchanged ones is waived
  * @param requiresCheckedRows whether a run can miss a pass because its rows were edited or failing
  * @param judgedByMethods whether growth is attributed by what the changed methods cost, and not by statistics
+ * @param judgesMainCode whether entries may leave out scaffolding, and set-up methods have entries
  */
 public record SuiteFormat(
         int version,
@@ -22,12 +23,14 @@ public record SuiteFormat(
         boolean followsTests,
         boolean waivesOutliers,
         boolean requiresCheckedRows,
-        boolean judgedByMethods) {
-    static final SuiteFormat CURRENT = of(8);
+        boolean judgedByMethods,
+        boolean judgesMainCode) {
+    static final SuiteFormat CURRENT = of(9);
 
     static SuiteFormat of(int version) {
         boolean since5 = version >= 5;
         boolean since6 = version >= 6;
-        return new SuiteFormat(version, since5, since5, since5, since5, since6, since6, since6, version >= 8);
+        return new SuiteFormat(
+                version, since5, since5, since5, since5, since6, since6, since6, version >= 8, version >= 9);
     }
 }

@@ -2,6 +2,7 @@ package dev.postage.report.baseline;
 
 import static dev.postage.report.baseline.syntax.Escapes.escape;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.code.Inventory;
@@ -34,9 +35,10 @@ import java.util.stream.Stream;
  * outside RUNS JVMS STARTUP-INSTRUCTIONS OBJECTS BYTES REMAINDER-INSTRUCTIONS OBJECTS BYTES
  * scenario NAME
  *   one-time INSTRUCTIONS OBJECTS BYTES [DIGEST-OF-ARGUMENTS [METRIC NUMBER]...]
- *   cheapest endpoint|listener|job INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
+ *   cheapest endpoint|listener|job|set-up INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
  *   own-thread
  *   data DIGEST
+ *   scaffolding INSTRUCTIONS OBJECTS BYTES [METRIC NUMBER]...
  * unloaded CLASS METHOD[/OVERLOAD] DIGEST
  * code CLASS METHOD[/OVERLOAD] DIGEST[/EXACT-DIGEST] [LINES CALLS [INSTRUCTIONS OBJECTS BYTES
  *   [ENTRIES [METRIC NUMBER]...]]]
@@ -56,6 +58,7 @@ final class SuiteLines {
     static final String UNLOADED = "unloaded";
     static final String RESOURCE = "resource";
     private static final String DATA = "data";
+    private static final String SCAFFOLDING = "scaffolding";
 
     private final Map<String, SavedSuite.Details> details = new HashMap<>();
     private final SortedMap<String, List<SavedMethod>> classes = new TreeMap<>();
@@ -72,6 +75,9 @@ final class SuiteLines {
                 + details.request().map(SuiteLines::format).orElse(details.ownThread() ? "  " + OWN_THREAD + "\n" : "")
                 + details.data()
                         .map(digest -> "  " + DATA + " " + digest + "\n")
+                        .orElse("")
+                + details.scaffolding()
+                        .map(cost -> "  " + SCAFFOLDING + " " + format(cost) + formatExtra(cost) + "\n")
                         .orElse("");
     }
 
@@ -97,7 +103,7 @@ final class SuiteLines {
     private static String formatMethodCost(Counts cost) {
         long entries = cost.extra(MethodCost.ENTRIES);
         return " " + format(cost)
-                + (entries == 0 ? "" : " " + entries + formatExtra(cost.retaining(MethodCost.OPERATIONS)));
+                + (entries == 0 ? "" : " " + entries + formatExtra(cost.retaining(MethodCost.JUDGED_EVENTS)));
     }
 
     /** The line of a resource. */
@@ -164,6 +170,11 @@ final class SuiteLines {
             details.compute(scenario.get(), (name, known) -> known.withData(Optional.of(fields.word())));
             return true;
         }
+        if (kind.equals(SCAFFOLDING) && details.containsKey(scenario.get())) {
+            Optional<Counts> cost = Optional.of(withExtra(counts(fields), fields));
+            details.compute(scenario.get(), (name, known) -> known.withScaffolding(cost));
+            return true;
+        }
         if (!kind.equals(ONE_TIME)) {
             return false;
         }
@@ -187,13 +198,17 @@ final class SuiteLines {
     private static Counts withExtra(Counts standard, Fields fields) {
         Counts all = standard;
         while (fields.hasNext()) {
-            all = all.combine(Columns.metric(fields.name(), fields.line()).counts(fields.number(0)), Math::max);
+            String label = fields.name();
+            Counts more = label.equals(InclusiveCost.INCIDENTAL)
+                    ? MethodCost.event(label, fields.number(0))
+                    : Columns.metric(label, fields.line()).counts(fields.number(0));
+            all = all.combine(more, Math::max);
         }
         return all;
     }
 
     private static String word(RowKind kind) {
-        return kind.name().toLowerCase(Locale.ROOT);
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private boolean readHeading(Fields fields) {
@@ -224,8 +239,7 @@ final class SuiteLines {
     private static Counts methodCost(Fields fields) {
         Counts standard = counts(fields);
         long entries = fields.hasNext() ? fields.number(1) : 0;
-        return withExtra(standard, fields)
-                .plus(new Counts(0, 0, 0, new TreeMap<>(Map.of(MethodCost.ENTRIES, entries))));
+        return withExtra(standard, fields).plus(MethodCost.event(MethodCost.ENTRIES, entries));
     }
 
     private static Counts counts(Fields fields) {

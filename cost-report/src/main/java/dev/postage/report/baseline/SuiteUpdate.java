@@ -57,6 +57,9 @@ final class SuiteUpdate {
         dropObsolete(loaded);
         boolean allRan = earlier.absentFrom(suite).stream()
                 .noneMatch(entry -> entries.containsKey(entry) && details.containsKey(entry));
+        if (allRan) {
+            dropUnusedSetUps();
+        }
         MainResources resources = earlier.code()
                 .inventory()
                 .resources()
@@ -99,11 +102,19 @@ final class SuiteUpdate {
                 .forEach(entries.keySet()::remove);
     }
 
+    private void dropUnusedSetUps() {
+        Set<String> ran = suite.tests().stream()
+                .map(test -> TestCost.nameOf(test.method()))
+                .collect(Collectors.toSet());
+        entries.keySet()
+                .removeIf(entry -> earlier.kind(entry) == RowKind.SET_UP && !ran.contains(SavedSuite.rowName(entry)));
+    }
+
     private SavedCode code(SavedCode loaded, boolean allRan) {
         boolean changed = renewal.cause().isPresent()
                 || hasNewClasses(loaded)
                 || suite.tests().stream().anyMatch(test -> renewal.of(test) == Renewal.Action.REWRITE);
-        if (allRan && (renewal.actions().isEmpty() || !earlier.format().judgedByMethods())) {
+        if (allRan && (renewal.actions().isEmpty() || !earlier.format().judgesMainCode())) {
             return loaded;
         }
         SavedCode updated = earlier.code()
@@ -183,10 +194,15 @@ final class SuiteUpdate {
                 .ifPresent(known -> details.put(
                         key,
                         new SavedSuite.Details(
-                                known.oneTime(phase).retaining(measured),
-                                known.arguments(),
-                                request,
-                                request.isEmpty() && test.ownThread().isEmpty())));
+                                        known.oneTime(phase).retaining(measured),
+                                        known.arguments(),
+                                        request,
+                                        request.isEmpty() && test.ownThread().isEmpty())
+                                .withScaffolding(test.whole()
+                                        .map(all -> all.runs(phase)
+                                                .total()
+                                                .minus(total)
+                                                .filter(measured::contains)))));
     }
 
     private static SortedMap<MethodKey, Counts> inJdk(TestCost test, Phase phase) {

@@ -78,7 +78,7 @@ record TestComparison(
         checkout.steps().step("comparing the tests");
         SavedSuites before = moved.followed();
         MethodComparison methods = new MethodComparison(before.code().editsIn(suites.classes()));
-        methods.add(new SuiteComparison(
+        new SuiteComparison(
                         base.name(),
                         before,
                         suites,
@@ -87,7 +87,8 @@ record TestComparison(
                         checkout.unchangedFileNames(base, now),
                         options.limits(),
                         options.strict())
-                .addTo(findings, counter(base), counter(now)));
+                .addTo(findings, counter(base), counter(now))
+                .forEach(methods::add);
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)
                 .forEach(findings.uncheckedModules()::addAll);

@@ -5,6 +5,8 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.cost.waste.ChangedLineWaste;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
@@ -50,18 +52,29 @@ public record ChangedMethod(
             return before.filter(old -> old.calls() > 0).isPresent() && after.calls() > 0;
         }
 
+        /** Whether the number of its calls says nothing, because it may depend on timing. */
+        boolean isPerCall() {
+            return in.equals(MethodWorkload.BACKGROUND) && ranTwice();
+        }
+
         /** Whether it has visibly grown: by a statement, a per cent of instructions, or an object in ten calls. */
         public boolean hasGrown() {
+            if (isPerCall()) {
+                return percent() > 0
+                        || after.sqlStatements() > before.orElseThrow().sqlStatements();
+            }
             Totals old = before.orElse(new Totals(0, 0, 0, 0));
             return after.sqlStatements() > old.sqlStatements()
                     || after.instructions() - old.instructions() > old.instructions() / 100
                     || after.objects() - old.objects() > Math.max(old.objects() / 100, after.calls() / 10);
         }
 
-        /** How much its instructions have grown in total, in per cent; 0 unless it {@link #ranTwice}. */
+        /** How much its instructions have grown in total or {@linkplain #isPerCall per call}, in per cent; 0 unless it {@link #ranTwice}. */
         public long percent() {
+            double scale = isPerCall() ? (double) before.orElseThrow().calls() / after.calls() : 1;
             return ranTwice()
                     ? Math.round(100.0
+                                    * scale
                                     * after.instructions()
                                     / Math.max(1, before.orElseThrow().instructions()))
                             - 100
@@ -99,6 +112,11 @@ public record ChangedMethod(
         return report.upgrade().map(Upgrade::changedMethods).orElse(List.of());
     }
 
+    /** Whether it now calls a mock for each item of a loop, which earns a notice too. */
+    public boolean repeatsMock() {
+        return advice.stream().anyMatch(each -> each.rule().equals(ChangedLineWaste.MOCK_IN_LOOP));
+    }
+
     /** Whether the base has no such method. */
     public boolean wasAdded() {
         return code.kind() == CodeChange.Kind.ADDED;
@@ -113,7 +131,9 @@ public record ChangedMethod(
     Excess excess() {
         MetricId metric = doubled.orElseThrow();
         Totals before = costs.get(0).before().orElseThrow();
-        Amount now = new Amount(costs.get(0).after().in(metric), before.calls());
+        Amount now = new Amount(
+                costs.get(0).after().in(metric),
+                costs.get(0).isPerCall() ? costs.get(0).after().calls() : before.calls());
         return new Excess(
                 cause(),
                 List.of(cause()),

@@ -87,7 +87,7 @@ public record Checked(
         Set<MethodKey> measured = account.changed().isEmpty() ? Set.of() : account.measuredCode(judged);
         return new Checked(
                 account.isConclusive(judged.tests()),
-                judged.tests().stream()
+                judged.reported()
                         .filter(row ->
                                 account.unchecked().containsKey(row.cost().method()))
                         .map(row -> new Row(

@@ -1,9 +1,11 @@
 package dev.postage.report.document;
 
+import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.RowDetails;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -34,10 +36,10 @@ final class SuiteBuilder {
                 cost.jvms(),
                 cost.fingerprint().entries(),
                 MetricId.extras(cost.metrics()),
-                judged.tests().stream()
+                judged.reported()
                         .map(test -> test(test, cost.metrics(), judged.isCompared()))
                         .toList(),
-                judged.tests().stream()
+                judged.reported()
                         .flatMap(test -> test.checks().stream().map(check -> check(test, check)))
                         .toList(),
                 judged.baseline().map(name -> comparison(name, judged)),
@@ -79,6 +81,9 @@ final class SuiteBuilder {
         TestSuite.Recorded recorded = new TestSuite.Recorded(
                 first.map(Recorded::figures).map(Amounts::steady),
                 later.map(Recorded::figures).map(Amounts::steady));
+        TestCost shown =
+                test.checks().stream().allMatch(check -> check.limit().needsBaseline()) ? cost : cost.withScaffolding();
+        boolean repeats = compared || mayRepeatStatements(cost);
         return new TestSuite.Test(
                 cost.names().get(0),
                 cost.method(),
@@ -86,8 +91,10 @@ final class SuiteBuilder {
                 cost.first(),
                 cost.later(),
                 compared ? Optional.of(recorded) : Optional.empty(),
-                cost.first().runs() == 0 ? List.of() : TestItem.largest(metrics, cost.first(), first),
-                cost.later().map(runs -> TestItem.largest(metrics, runs, later)).orElse(List.of()),
+                cost.first().runs() == 0 ? List.of() : TestItem.largest(metrics, shown.first(), first, repeats),
+                shown.later()
+                        .map(runs -> TestItem.largest(metrics, runs, later, repeats))
+                        .orElse(List.of()),
                 cost.details().map(details -> oneTime(cost, details)),
                 test.firstBefore()
                         .flatMap(SuiteBuilder::oneTime)
@@ -101,8 +108,19 @@ final class SuiteBuilder {
                 Optional.of(true)
                         .filter(any ->
                                 cost.row().kind() == RowKind.TEST && cost.row().handsOver()),
+                cost.isSetUp() ? Optional.of(true) : Optional.empty(),
                 test.contributors().stream().map(ChangedCode::of).toList(),
                 Optional.empty());
+    }
+
+    /** False if only the test's own code can have repeated a statement, as when it saves its fixtures one by one. */
+    private static boolean mayRepeatStatements(TestCost row) {
+        return row.whole().isEmpty()
+                || row.row().kind() != RowKind.TEST
+                || row.inclusive().stream()
+                        .anyMatch(cost -> cost.events().getOrDefault("sql.statements", 0L)
+                                        > MethodCost.of(cost).calls()
+                                && SourceSite.in(cost.method().descriptor()).isEmpty());
     }
 
     private static TestSuite.Recorded oneTime(TestCost cost, TestDetails details) {

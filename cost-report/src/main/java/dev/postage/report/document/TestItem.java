@@ -40,14 +40,15 @@ public record TestItem(
     }
 
     /** The largest items of each metric, in descending order. */
-    static List<TestItem> largest(List<MetricId> metrics, RunCosts runs, Optional<Recorded> baseline) {
+    static List<TestItem> largest(
+            List<MetricId> metrics, RunCosts runs, Optional<Recorded> baseline, boolean mayBeNPlusOne) {
         return ItemCost.largest(metrics, runs.total(), runs.runs(), baseline).stream()
                 .map(cost -> new TestItem(
                         cost.metric(),
                         cost.item(),
                         cost.steady(),
                         baseline.flatMap(recorded -> mean(recorded.figures(), cost)),
-                        cost.likelyNPlusOne(),
+                        mayBeNPlusOne && cost.likelyNPlusOne(),
                         cost.replaces()))
                 .toList();
     }

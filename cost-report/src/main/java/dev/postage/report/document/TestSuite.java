@@ -98,6 +98,7 @@ public record TestSuite(
      * @param request present if its runs are requests to a service
      * @param continued present and true in the difference of two snapshots, if the lowest and highest costs may be from before it
      * @param handsOver present and true if it is a test whose cost includes work on other threads
+     * @param setUp present and true if it is a set-up method, which is only listed if it has grown
      * @param contributors the changes that visibly add to its growth, if it ran several
      * @param causeOnlyCalls only in the JSON of earlier releases, whose cause could have all its growth from a
      *     contributor
@@ -117,12 +118,13 @@ public record TestSuite(
             Optional<Request> request,
             Optional<Boolean> continued,
             Optional<Boolean> handsOver,
+            Optional<Boolean> setUp,
             @OmittedIfEmpty List<ChangedCode> contributors,
             Optional<Boolean> causeOnlyCalls) {
 
         /** What it stands for. */
         public RowKind kind() {
-            return request.map(Request::kind).orElse(RowKind.TEST);
+            return request.map(Request::kind).orElse(setUp.isPresent() ? RowKind.SET_UP : RowKind.TEST);
         }
     }
 

@@ -5,13 +5,18 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.platform.PlatformEffect;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,6 +54,40 @@ public record JudgedSuite(
     /** The same suite with another account. */
     public JudgedSuite with(SuiteAccount other) {
         return new JudgedSuite(cost, baseline, differences, tests, unmeasured, causes, notices, gaps, platform, other);
+    }
+
+    /** The same suite once these changed methods have been compared on other threads. */
+    public JudgedSuite withBackground(Set<MethodKey> methods) {
+        Map<CodeChange, String> uncounted = new LinkedHashMap<>(gaps.uncounted());
+        uncounted.keySet().removeIf(change -> methods.contains(change.key()));
+        return new JudgedSuite(
+                cost,
+                baseline,
+                differences,
+                tests,
+                unmeasured,
+                causes,
+                notices,
+                new SuiteGaps(uncounted, gaps.vanished(), gaps.failing()),
+                platform,
+                new SuiteAccount(
+                        account.unchecked(),
+                        account.tolerated(),
+                        account.absent(),
+                        account.changed(),
+                        account.outside(),
+                        methods,
+                        account.needsMostWork()));
+    }
+
+    /** The rows that a report lists. A set-up method is only worth a reader's time if it has grown. */
+    public Stream<JudgedTest> reported() {
+        return tests.stream()
+                .filter(row -> !row.cost().isSetUp()
+                        || row.editedGrowth().isPresent()
+                        || row.checks().stream()
+                                .anyMatch(check ->
+                                        check.breaksDefault() || check.waiver().isPresent()));
     }
 
     /** The same suite after its growth has been explained, which may have waived some of its tests' limits. */

@@ -61,7 +61,7 @@ public record JudgedTest(
             return cost.withoutHandedOver();
         }
         // a second request, perhaps from a new test, must not end the check of the first
-        boolean onlyFirst = cost.row().isRequest()
+        boolean onlyFirst = (cost.row().isRequest() || cost.isSetUp())
                 && firstBefore.isPresent()
                 && laterBefore.isEmpty()
                 && cost.first().runs() > 0;

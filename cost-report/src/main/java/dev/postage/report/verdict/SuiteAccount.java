@@ -21,23 +21,29 @@ import java.util.stream.Stream;
  * @param absent the names of the baseline's tests that did not run
  * @param changed the methods of the main code that are new or have changed, as far as the baseline can tell
  * @param outside the large growth of startup and of the remainder
+ * @param inBackground the changed methods that were compared on threads that worked for no row
+ * @param needsMostWork false if any checked row checks the methods that it runs, as for older baselines
  */
 public record SuiteAccount(
         Map<MethodKey, Unchecked> unchecked,
         Set<Unchecked> tolerated,
         List<String> absent,
         List<CodeChange> changed,
-        List<LargeGrowth> outside) {
-    public static final SuiteAccount NONE = new SuiteAccount(Map.of(), Set.of(), List.of(), List.of(), List.of());
+        List<LargeGrowth> outside,
+        Set<MethodKey> inBackground,
+        boolean needsMostWork) {
+    public static final SuiteAccount NONE =
+            new SuiteAccount(Map.of(), Set.of(), List.of(), List.of(), List.of(), Set.of(), true);
 
     /** The same account for other changes, such as those of all modules. */
     public SuiteAccount withChanged(List<CodeChange> methods) {
-        return new SuiteAccount(unchecked, tolerated, absent, methods, outside);
+        return new SuiteAccount(unchecked, tolerated, absent, methods, outside, inBackground, needsMostWork);
     }
 
     /** Whether any of these rows has a result that a verdict can rest on. */
     public boolean isConclusive(List<JudgedTest> rows) {
         return rows.stream()
+                .filter(row -> !row.cost().isSetUp())
                 .anyMatch(row -> Optional.ofNullable(unchecked.get(row.cost().method()))
                         .map(reason -> tolerated.contains(reason)
                                 || (reason == Unchecked.FAILING && failsOnlySometimes(row.cost())))
@@ -57,7 +63,7 @@ public record SuiteAccount(
 
     /**
      * The methods that did at least half of their work in those of these rows that were compared and checked. For a new
-     * method, any such row will do.
+     * method, any such row will do. The result includes those {@link #inBackground}.
      */
     public Set<MethodKey> checkedCode(List<JudgedTest> rows) {
         Map<Boolean, List<TestCost>> byResult = rows.stream()
@@ -71,9 +77,10 @@ public record SuiteAccount(
                 .filter(change -> change.kind() == CodeChange.Kind.ADDED)
                 .forEach(change -> rest.remove(change.key()));
         checked.entrySet()
-                .removeIf(each -> each.getValue().instructions()
-                        < rest.getOrDefault(each.getKey(), Counts.ZERO).instructions());
-        return checked.keySet();
+                .removeIf(each -> needsMostWork
+                        && each.getValue().instructions()
+                                < rest.getOrDefault(each.getKey(), Counts.ZERO).instructions());
+        return Stream.concat(checked.keySet().stream(), inBackground.stream()).collect(Collectors.toSet());
     }
 
     /**

@@ -67,6 +67,8 @@ public final class WideLimits {
         if (check.outcome() != LimitCheck.Outcome.HELD
                 || !SuiteLimits.isOperation(metric)
                 || row.compared().later().isEmpty()
+                // its first run may start a server
+                || row.cost().isSetUp()
                 || row.entry(Phase.COLD).isEmpty()) {
             return check;
         }

@@ -33,18 +33,24 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
     private static final Pattern PLUMBING =
             Pattern.compile("java\\..*#(iterator|hasNext|next|size|valueOf|\\w+Value)|lambda");
 
-    static ChangedMethodBuilder of(EditedMethod method, List<DoublingRule> all) {
+    static ChangedMethodBuilder of(EditedMethod method, List<DoublingRule> all, boolean strict) {
         MethodKey key = method.key();
         return new ChangedMethodBuilder(
                 method,
                 all.stream()
                         .filter(rule -> present(rule.work(), key).calls() > 0
                                 || rule.work().compares(key))
-                        .sorted(Comparator.comparing(
-                                        (DoublingRule rule) -> rule.doubled(key).isEmpty())
+                        .sorted(Comparator.comparing((DoublingRule rule) -> !fails(rule, key, strict))
+                                .thenComparing(rule -> rule.doubled(key).isEmpty())
                                 .thenComparing(rule -> !rule.work().compares(key))
                                 .thenComparingLong(rule -> -compared(rule, key).percent()))
                         .toList());
+    }
+
+    private static boolean fails(DoublingRule rule, MethodKey key, boolean strict) {
+        return rule.work().isBackground()
+                ? rule.work().confirmed().contains(key)
+                : strict && rule.doubled(key).isPresent();
     }
 
     /** @param strict whether doubling fails */
@@ -61,7 +67,7 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
                 new ChangedCode(code.kind(), code.className(), code.method(), code.descriptor(), code.file(), line),
                 rules.stream().map(rule -> compared(rule, key)).toList(),
                 doubled,
-                strict && doubled.isPresent(),
+                lead.filter(rule -> fails(rule, key, strict)).isPresent(),
                 Optional.empty(),
                 method.lines().stream().map(number -> line(number, sites)).toList(),
                 waste.stream()
@@ -83,7 +89,8 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
             MethodWorkload work = rule.work();
             MethodCost cost = work.all().getOrDefault(key, MethodCost.NONE);
             Counts growth = work.before(key).calls() > 0 ? work.growth(key) : Counts.ZERO;
-            search.in(new ChangedLineWaste(method, cost, growth))
+            ChangedLineWaste lines = new ChangedLineWaste(method, cost, growth);
+            Stream.concat(search.in(lines).stream(), lines.mocksInLoops(work.before(key)))
                     .forEach(each -> found.putIfAbsent(each.line().line() + each.remedy(), each));
         }
         return found.values().stream();

@@ -83,7 +83,7 @@ public final class MethodComparison {
         Map<String, Optional<String>> digests = new HashMap<>();
         List<DoublingRule> rules = workloads.stream().map(DoublingRule::new).toList();
         return edits.methods().values().stream()
-                .map(method -> ChangedMethodBuilder.of(method, rules))
+                .map(method -> ChangedMethodBuilder.of(method, rules, strict))
                 // a static initialiser is only listed for lambdas that ran
                 .filter(each ->
                         !each.rules().isEmpty() || !each.method().key().name().equals("<clinit>"))

@@ -112,7 +112,8 @@ record Recount(SuiteCounter base, SuiteCounter now, SavedSuites before, CountedS
         return switch (scope) {
             case CLASSES ->
                 module.open()
-                        .filter(row -> row.cost().row().kind() == RowKind.TEST)
+                        .filter(row -> row.cost().row().kind() == RowKind.TEST
+                                || row.cost().isSetUp())
                         .filter(row -> module.verdict().causes().stream()
                                 .noneMatch(cause ->
                                         cause.unmeasured().contains(row.cost().method())))
@@ -178,7 +179,7 @@ record Recount(SuiteCounter base, SuiteCounter now, SavedSuites before, CountedS
             SavedSuite saved = SuiteBaseline.of(earlier)
                     .named("base", module.judge().base().newName());
             List<JudgedTest> due = due(scope, module);
-            Rerun.OfBothCommits rerun = Rerun.OfBothCommits.of(due, later, saved);
+            Rerun.OfBothCommits rerun = Rerun.OfBothCommits.of(due, saved.comparable(later), saved);
             due.stream()
                     .filter(scope == Scope.CLASSES ? rerun::confirms : rerun::covers)
                     .map(row -> row.cost().method())
@@ -206,7 +207,7 @@ record Recount(SuiteCounter base, SuiteCounter now, SavedSuites before, CountedS
                 .allMatch(row -> known.contains(row) || reported.stream().anyMatch(test -> test.includes(module, row)));
     }
 
-    private void addNote(List<String> unsettled, String reason) {
+    void addNote(List<String> unsettled, String reason) {
         if (!unsettled.isEmpty()) {
             notes.add("Could not be counted again at both commits, so chance was not ruled out: "
                     + PlainText.abridged(unsettled, "; ", MAX_NAMED, "test") + "." + reason);

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -31,18 +32,20 @@ import java.util.stream.Collectors;
  * @param background receives what the trial could not do
  */
 record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> background) {
+    /**
+     * A run of the base's tests on today's code.
+     *
+     * @param ported the test classes that were linked to renamed methods, and are otherwise unedited
+     */
+    record Counted(SuiteCounter mixed, Map<String, SuiteCost> suites, Set<String> ported) {}
+
     /** The verdicts of the old tests, for each module in which they could run. */
     Map<String, SameTestVerdict> run(List<Recount.Case> today) throws LimitException, InterruptedException {
-        Map<String, OldTests> tests = new HashMap<>();
-        for (Recount.Case each : today) {
-            if (!grown(each.verdict()).isEmpty()
-                    && each.module().equals(each.judge().base().module())) {
-                OldTests.of(each.module(), each.judge().base(), comparison.before(), comparison.now())
-                        .ifPresent(old -> tests.put(each.module(), old));
-            }
-        }
+        List<Recount.Case> grown =
+                today.stream().filter(each -> !grown(each.verdict()).isEmpty()).toList();
         try {
-            return tests.isEmpty() ? Map.of() : run(today, tests);
+            Optional<Counted> old = count(grown);
+            return old.isEmpty() ? Map.of() : judge(grown, old.get());
         } catch (LaunchException | IOException e) {
             background.add("The tests of " + comparison.base() + " could not run on the new code: "
                     + e.getMessage().replace('\n', ' '));
@@ -56,8 +59,18 @@ record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> b
                 .collect(Collectors.toMap(row -> BaseCommit.nameOf(row.cost()), row -> row));
     }
 
-    private Map<String, SameTestVerdict> run(List<Recount.Case> today, Map<String, OldTests> tests)
-            throws LaunchException, IOException, LimitException, InterruptedException {
+    /** Runs the old tests of these modules; empty if none of them has any that may run. */
+    Optional<Counted> count(List<Recount.Case> modules) throws LaunchException, IOException, InterruptedException {
+        Map<String, OldTests> tests = new HashMap<>();
+        for (Recount.Case each : modules) {
+            if (each.module().equals(each.judge().base().module())) {
+                OldTests.of(each.module(), each.judge().base(), comparison.before(), comparison.now())
+                        .ifPresent(old -> tests.put(each.module(), old));
+            }
+        }
+        if (tests.isEmpty()) {
+            return Optional.empty();
+        }
         Builds builds = recount.now().builds();
         SuiteCounter mixed = new SuiteCounter(
                 builds,
@@ -79,23 +92,24 @@ record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> b
                 List.of(),
                 !comparison.now().recounted().isEmpty());
         suites.values().removeIf(suite -> !suite.isComplete() || suite.tests().isEmpty());
-        return judge(
-                today.stream().filter(each -> suites.containsKey(each.module())).toList(), suites, ported, mixed);
+        return Optional.of(new Counted(mixed, suites, ported));
     }
 
-    private Map<String, SameTestVerdict> judge(
-            List<Recount.Case> today, Map<String, SuiteCost> suites, Set<String> ported, SuiteCounter mixed)
+    private Map<String, SameTestVerdict> judge(List<Recount.Case> today, Counted old)
             throws IOException, LimitException, InterruptedException {
         Map<String, Map<MethodKey, JudgedTest>> replaced = new HashMap<>();
         List<Recount.Case> cases = new ArrayList<>();
         for (Recount.Case each : today) {
-            ModuleJudge judge = comparison.judgeOf(each.module(), suites.get(each.module()), ported);
+            if (!old.suites().containsKey(each.module())) {
+                continue;
+            }
+            ModuleJudge judge = comparison.judgeOf(each.module(), old.suites().get(each.module()), old.ported());
             JudgedSuite trial = judge.judge(new Rerun.NotTried());
             replaced.put(each.module(), replacedBy(trial, each));
             cases.add(new Recount.Case(each.module(), judge, trial, replaced.get(each.module())::containsKey));
         }
         Map<String, SameTestVerdict> verdicts = new HashMap<>();
-        new Recount(recount.base(), mixed, recount.before(), recount.first(), recount.notes())
+        new Recount(recount.base(), old.mixed(), recount.before(), recount.first(), recount.notes())
                 .settle(cases)
                 .forEach((module, trial) -> verdicts.put(module, new SameTestVerdict(trial, replaced.get(module))));
         return verdicts;

@@ -34,10 +34,17 @@ import java.util.stream.Stream;
  *
  * @param rows by module and row: its number of runs, and then an entry for each method and library that it ran,
  *     separated by spaces
+ * @param background by module, the same for its other threads
  */
-public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, String>> rows) {
+public record SavedMethodCosts(
+        List<MethodKey> methods, Map<String, Map<String, String>> rows, Map<String, String> background) {
     private static final List<String> EVENTS = Stream.concat(
-                    Stream.of(InclusiveCost.ARRAY_BYTES, InclusiveCost.DEFERRED), MethodCost.OPERATIONS.stream())
+                    Stream.of(
+                            InclusiveCost.ARRAY_BYTES,
+                            InclusiveCost.DEFERRED,
+                            InclusiveCost.MOCK_CALLS,
+                            InclusiveCost.TURNS),
+                    MethodCost.JUDGED_EVENTS.stream())
             .toList();
 
     /** An entry starts with the method's index, its instructions, its objects, its entries and its own instructions. */
@@ -54,14 +61,21 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
         suites.forEach((module, suite) -> suite.tests()
                 .forEach(row -> rows.computeIfAbsent(module, any -> new TreeMap<>())
                         .put(BaseCommit.nameOf(row), text(row, index))));
-        return new SavedMethodCosts(methods, rows);
+        Map<String, String> background = new TreeMap<>();
+        suites.forEach(
+                (module, suite) -> background.put(module, text(1, suite.background().stream(), Map.of(), index)));
+        return new SavedMethodCosts(methods, rows, background);
     }
 
     private static String text(TestCost row, ToIntFunction<InclusiveCost> index) {
         Map<MethodKey, Counts> own = SuiteCost.methodCosts(List.of(row));
-        StringBuilder text = new StringBuilder().append(row.allRuns().runs());
-        Stream.concat(row.inclusive().stream(), libraries(row))
-                .filter(cost -> SourceSite.in(cost.method().descriptor()).isEmpty())
+        return text(row.allRuns().runs(), Stream.concat(row.inclusive().stream(), libraries(row)), own, index);
+    }
+
+    private static String text(
+            long runs, Stream<InclusiveCost> costs, Map<MethodKey, Counts> own, ToIntFunction<InclusiveCost> index) {
+        StringBuilder text = new StringBuilder().append(runs);
+        costs.filter(cost -> SourceSite.in(cost.method().descriptor()).isEmpty())
                 .forEach(cost -> {
                     text.append(' ').append(index.applyAsInt(cost));
                     text.append(',').append(cost.instructions());
@@ -144,13 +158,13 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
     /** Adds up the edited methods on both sides, given the verdict on each module of the later one, and its base. */
     MethodWorkload comparedWith(Map<String, JudgedSuite> verdicts, Map<String, ModuleBase> bases, Edits edits) {
         MethodWorkload sums = new MethodWorkload(
-                MethodWorkload.TESTS, new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>());
+                MethodWorkload.TESTS, new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(), Set.of());
         Map<MethodKey, MethodKey> successors = edits.successors(Set.copyOf(methods));
         Set<MethodKey> ranEdited = new HashSet<>();
         verdicts.forEach((module, suite) -> suite.tests().forEach(row -> {
             Optional<List<String>> entries =
                     suite.account().doesSameWork(row) ? entries(bases.get(module), row.cost()) : Optional.empty();
-            add(entries.orElse(List.of()), successors, sums.before());
+            entries.ifPresent(words -> add(words, row.cost().allRuns().runs(), successors, sums.before()));
             for (InclusiveCost cost : row.cost().inclusive()) {
                 MethodKey key = MethodCost.keyOf(cost);
                 if (edits.methods().containsKey(key)) {
@@ -175,16 +189,30 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
                 .distinct()
                 .flatMap(module -> rows.getOrDefault(module, Map.of()).values().stream())
                 .map(text -> List.of(text.split(" ", 0)))
-                .forEach(words -> add(words.subList(1, words.size()), successors, sums.allBefore()));
+                .forEach(words -> add(words, Long.parseLong(words.get(0)), successors, sums.allBefore()));
         dropUnmeasured(sums, verdicts.values());
         return sums;
     }
 
-    private void add(List<String> entries, Map<MethodKey, MethodKey> successors, Map<MethodKey, MethodCost> sums) {
-        for (String entry : entries) {
+    /** What the edited methods cost on the other threads of these modules, under today's keys. */
+    Map<MethodKey, MethodCost> inBackground(Stream<String> modules, Edits edits) {
+        Map<MethodKey, MethodKey> successors = edits.successors(Set.copyOf(methods));
+        Map<MethodKey, MethodCost> sums = new HashMap<>();
+        modules.distinct()
+                .filter(background::containsKey)
+                .forEach(module -> add(List.of(background.get(module).split(" ", 0)), 1, successors, sums));
+        return sums;
+    }
+
+    /** Adds the words of a row, scaled to this many runs. */
+    private void add(
+            List<String> row, long runs, Map<MethodKey, MethodKey> successors, Map<MethodKey, MethodCost> sums) {
+        double factor = runs / Double.parseDouble(row.get(0));
+        for (String entry : row.subList(1, row.size())) {
             MethodKey old = methodOf(entry);
             if (successors.containsKey(old)) {
-                sums.merge(successors.get(old), parse(entry), MethodCost::plus);
+                Counts cost = parse(entry).total().map(total -> Math.round(factor * total));
+                sums.merge(successors.get(old), new MethodCost(cost, Map.of()), MethodCost::plus);
             }
         }
     }
@@ -200,11 +228,11 @@ public record SavedMethodCosts(List<MethodKey> methods, Map<String, Map<String, 
         }
     }
 
-    /** Empty unless the row ran as often at this commit.  */
+    /** Empty unless the row ran as often at this commit, or is a set-up method that further tests only repeat. */
     private static Optional<List<String>> entries(ModuleBase base, TestCost row) {
         return Optional.ofNullable(base.methodCosts().get(BaseCommit.nameOf(row)))
                 .map(text -> List.of(text.split(" ", 0)))
-                .filter(words -> Long.parseLong(words.get(0)) == row.allRuns().runs())
-                .map(words -> words.subList(1, words.size()));
+                .filter(words -> row.isSetUp()
+                        || Long.parseLong(words.get(0)) == row.allRuns().runs());
     }
 }

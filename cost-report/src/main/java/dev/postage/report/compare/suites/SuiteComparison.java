@@ -55,10 +55,10 @@ public record SuiteComparison(
      * Adds one report for each module with tests, and one for each test or module that has begun to fail.
      *
      * @param earlier runs the tests of the base again, as {@code later} does those of the working tree
-     * @return what the changed methods cost
+     * @return what the changed methods cost in the tests and on other threads
      * @throws LimitException if a limit cannot apply to tests
      */
-    public MethodWorkload addTo(Findings findings, SuiteCounter earlier, SuiteCounter later)
+    public List<MethodWorkload> addTo(Findings findings, SuiteCounter earlier, SuiteCounter later)
             throws IOException, LimitException, InterruptedException {
         List<Recount.Case> first = new ArrayList<>();
         for (Map.Entry<String, SuiteCost> suite : now.suites().entrySet()) {
@@ -68,21 +68,24 @@ public record SuiteComparison(
                     suite.getValue().code().files().testsFrom(unchangedFiles));
             first.add(new Recount.Case(suite.getKey(), judge, judge.judge(new Rerun.NotTried()), row -> true));
         }
-        Map<String, JudgedSuite> verdicts =
-                settle(first, new Recount(earlier, later, before, now, findings.notes()), findings);
+        Recount recount = new Recount(earlier, later, before, now, findings.notes());
+        SameTestTrial trial = new SameTestTrial(this, recount, findings.background());
+        Map<String, JudgedSuite> verdicts = settle(first, trial.run(first), recount, findings);
+        MethodWorkload background = new BackgroundComparison(this, recount, trial).compare(first, verdicts);
         addChangedMethods(verdicts);
         verdicts.forEach((module, verdict) -> findings.put(label(module), report(module, verdict)));
         newFailures().forEach(findings::put);
         Map<String, ModuleBase> bases = first.stream()
                 .collect(Collectors.toMap(
                         Recount.Case::module, each -> each.judge().base()));
-        return before.methodCosts().comparedWith(verdicts, bases, edits);
+        return List.of(before.methodCosts().comparedWith(verdicts, bases, edits), background);
     }
 
     /** An edited test is decided by its version at the base, and any other suspect by counting it again. */
-    private Map<String, JudgedSuite> settle(List<Recount.Case> first, Recount recount, Findings findings)
+    private Map<String, JudgedSuite> settle(
+            List<Recount.Case> first, Map<String, SameTestVerdict> trials, Recount recount, Findings findings)
             throws IOException, LimitException, InterruptedException {
-        Map<String, SameTestVerdict> trials = new SameTestTrial(this, recount, findings.background()).run(first);
+
         Map<String, JudgedSuite> verdicts = recount.settle(first.stream()
                 .map(each -> trials.containsKey(each.module())
                         ? new Recount.Case(

@@ -28,6 +28,11 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     /** The labels of the operations that verdicts look at. */
     public static final List<String> OPERATIONS = List.of("sql.statements", "http.calls");
 
+    /** The same with the other events that verdicts look at. */
+    public static final List<String> JUDGED_EVENTS = Stream.concat(
+                    OPERATIONS.stream(), Stream.of(InclusiveCost.INCIDENTAL))
+            .toList();
+
     /** A header and one field, on a 64-bit JVM. */
     public static final long SMALLEST_OBJECT_BYTES = 16;
 
@@ -39,6 +44,20 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
                 .orElseGet(() -> new MethodCost(counts, Map.of()));
     }
 
+    /** Counts that have nothing but this event. */
+    public static Counts event(String label, long count) {
+        return new Counts(0, 0, 0, new TreeMap<>(Map.of(label, count)));
+    }
+
+    /** The same cost with each turn of a loop that waits or polls for input as a call, if there were more of those. */
+    public MethodCost byTurns() {
+        Counts calls = event(ENTRIES, Math.max(total.extra(ENTRIES), total.extra(InclusiveCost.TURNS)));
+        return new MethodCost(
+                total.filter(label -> !label.equals(ENTRIES) && !label.equals(InclusiveCost.DEFERRED))
+                        .plus(calls),
+                sites);
+    }
+
     /** The numbers of such a record. */
     public static Counts countsOf(InclusiveCost raw) {
         SortedMap<String, Long> extra = new TreeMap<>(raw.events());
@@ -47,12 +66,12 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     }
 
     /**
-     * The numbers that verdicts rest on: its {@link #ENTRIES}, the standard metrics and the {@link #OPERATIONS}. The
+     * The numbers that verdicts rest on: its {@link #ENTRIES}, the standard metrics and {@link #JUDGED_EVENTS}. The
      * bytes are an estimate, which takes each object to be as small as possible and adds the arrays.
      */
     public Counts basis() {
         long bytes = SMALLEST_OBJECT_BYTES * total.blocks() + total.extra(InclusiveCost.ARRAY_BYTES);
-        return total.filter(label -> label.equals(ENTRIES) || OPERATIONS.contains(label))
+        return total.filter(label -> label.equals(ENTRIES) || JUDGED_EVENTS.contains(label))
                 .plus(new Counts(0, 0, bytes));
     }
 

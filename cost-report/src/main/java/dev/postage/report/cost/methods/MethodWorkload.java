@@ -3,6 +3,7 @@ package dev.postage.report.cost.methods;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What the changed methods cost in the tests, or in one scenario. The keys are today's stable names.
@@ -11,15 +12,20 @@ import java.util.Map;
  * @param after on the later side, in that same work
  * @param all on the later side, including new and edited tests
  * @param allBefore on the earlier side, including the tests that are edited or gone
+ * @param confirmed the methods that fail because their growth on other threads has repeated
  */
 public record MethodWorkload(
         String name,
         Map<MethodKey, MethodCost> before,
         Map<MethodKey, MethodCost> after,
         Map<MethodKey, MethodCost> all,
-        Map<MethodKey, MethodCost> allBefore) {
+        Map<MethodKey, MethodCost> allBefore,
+        Set<MethodKey> confirmed) {
     /** The name of the ordinary tests, with the requests that they make. */
     public static final String TESTS = "tests";
+
+    /** The name of the threads that work for no test or request. Their number of calls may depend on timing. */
+    public static final String BACKGROUND = "background threads";
 
     /** A workload that is either compared whole or not at all. */
     public MethodWorkload(
@@ -27,7 +33,11 @@ public record MethodWorkload(
             Map<MethodKey, MethodCost> before,
             Map<MethodKey, MethodCost> after,
             Map<MethodKey, MethodCost> all) {
-        this(name, before, after, all, Map.of());
+        this(name, before, after, all, Map.of(), Set.of());
+    }
+
+    public boolean isBackground() {
+        return name.equals(BACKGROUND);
     }
 
     /** Whether a method ran on both sides, and either did most of its work outside the work that both did. */

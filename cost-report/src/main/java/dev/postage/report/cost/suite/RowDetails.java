@@ -29,9 +29,13 @@ public record RowDetails(
     public static final RowDetails TEST =
             new RowDetails(RowKind.TEST, false, false, false, Counts.ZERO, Counts.ZERO, false);
 
+    /** Those of a set-up method. */
+    public static final RowDetails SET_UP =
+            new RowDetails(RowKind.SET_UP, false, false, false, Counts.ZERO, Counts.ZERO, false);
+
     /** Whether its runs are requests to a service. A listener that tests call directly is treated like a test. */
     public boolean isRequest() {
-        return kind != RowKind.TEST && !(kind == RowKind.LISTENER && nested);
+        return kind != RowKind.TEST && kind != RowKind.SET_UP && !(kind == RowKind.LISTENER && nested);
     }
 
     /** Whether other threads have worked for it. */

@@ -5,5 +5,8 @@ public enum RowKind {
     TEST,
     ENDPOINT,
     LISTENER,
-    JOB
+    JOB,
+
+    /** A method that runs before or after each test of a class. */
+    SET_UP
 }

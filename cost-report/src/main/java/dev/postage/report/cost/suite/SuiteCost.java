@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
  * @param snapshots the names of the files that were written while their JVMs were still running
  * @param libraryWarnings the agent's sentences about libraries that it does not support
  * @param outside the rest of their work; empty unless every counts file has it
+ * @param background what the main code's methods cost on the threads that worked for no row
  * @param whyIncomplete the problems that may affect any row, as sentences that name the code or file
  */
 public record SuiteCost(
@@ -58,6 +59,7 @@ public record SuiteCost(
         List<String> snapshots,
         List<String> libraryWarnings,
         Optional<OutsideWork> outside,
+        List<InclusiveCost> background,
         List<String> whyIncomplete) {
 
     /** Whether the rows can be saved and can pass a limit. */
@@ -108,6 +110,19 @@ public record SuiteCost(
         return tests.stream().anyMatch(test -> test.row().kind() == RowKind.TEST);
     }
 
+    /** The same suite as fixed limits and older baselines see it: with scaffolding, and without set-up. */
+    public SuiteCost withScaffolding() {
+        return withTests(tests.stream()
+                .filter(row -> !row.isSetUp())
+                .map(TestCost::withScaffolding)
+                .toList());
+    }
+
+    /** Whether the agent has kept scaffolding apart, and its rows leave that out. */
+    public boolean leavesOutScaffolding() {
+        return tests.stream().anyMatch(row -> row.whole().isPresent());
+    }
+
     /** The same suite with other rows. */
     public SuiteCost withTests(List<TestCost> rows) {
         return with(rows, code, outside);
@@ -132,6 +147,7 @@ public record SuiteCost(
                 snapshots,
                 libraryWarnings,
                 otherWork,
+                background,
                 whyIncomplete);
     }
 }

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param later all other runs; empty if it ran only once in each JVM
  * @param details empty if the agent of an earlier release counted any of its runs
  * @param ownThread the same test without the work of other threads; empty for a request, and if this cost leaves that work out too
+ * @param whole the same row with its scaffolding: test code, mocks and the test runner; empty if this cost includes that
  */
 public record TestCost(
         MethodKey method,
@@ -35,7 +36,8 @@ public record TestCost(
         Optional<RunCosts> later,
         Optional<TestDetails> details,
         RowDetails row,
-        Optional<TestCost> ownThread) {
+        Optional<TestCost> ownThread,
+        Optional<TestCost> whole) {
 
     /** A request, or a test on its own thread. */
     public TestCost(
@@ -46,12 +48,31 @@ public record TestCost(
             Optional<RunCosts> later,
             Optional<TestDetails> details,
             RowDetails row) {
-        this(method, jvmName, thrown, first, later, details, row, Optional.empty());
+        this(method, jvmName, thrown, first, later, details, row, Optional.empty(), Optional.empty());
     }
 
-    /** A test without the work of other threads, or a whole request. */
+    /** A test without the work of other threads, or a whole request. Both include their scaffolding. */
     public TestCost onOwnThread() {
-        return ownThread.orElse(this);
+        return ownThread.orElse(withScaffolding());
+    }
+
+    /** All that ran in the row. */
+    public TestCost withScaffolding() {
+        return whole.orElse(this);
+    }
+
+    public boolean isSetUp() {
+        return row.kind() == RowKind.SET_UP;
+    }
+
+    /** Whether it is a set-up method that runs around this test, which may be in a nested class. */
+    public boolean prepares(TestCost test) {
+        String name = test.method.className();
+        return isSetUp()
+                && test.row.kind() == RowKind.TEST
+                && name.startsWith(method.className())
+                && (name.equals(method.className())
+                        || name.charAt(method.className().length()) == '$');
     }
 
     /** Whether it is a test that has ended with an unexpected exception. */
@@ -116,7 +137,7 @@ public record TestCost(
 
     /** The same costs under the names of another row. */
     public TestCost namedLike(TestCost other) {
-        return new TestCost(other.method, other.jvmName, thrown, first, later, details, row, ownThread);
+        return new TestCost(other.method, other.jvmName, thrown, first, later, details, row, ownThread, whole);
     }
 
     /** The same row without its later runs. */
@@ -160,6 +181,7 @@ public record TestCost(
     public Counts outsideJdk(Phase phase) {
         Counts used = details.stream()
                 .flatMap(known -> known.uses().stream())
+                .filter(use -> !use.scaffolding())
                 .map(TestDetails.Use::cost)
                 .reduce(Counts.ZERO, Counts::plus);
         Counts all = ownInAllRuns();
@@ -183,6 +205,9 @@ public record TestCost(
         if (ownThread.isPresent() != other.ownThread.isPresent()) {
             return onOwnThread().plus(other.onOwnThread());
         }
+        if (whole.isPresent() != other.whole.isPresent()) {
+            return withScaffolding().plus(other.withScaffolding());
+        }
         Optional<RunCosts> allLater =
                 Stream.concat(later.stream(), other.later.stream()).reduce(RunCosts::plus);
         return new TestCost(
@@ -193,7 +218,8 @@ public record TestCost(
                 allLater,
                 details.flatMap(these -> other.details.map(these::plus)),
                 row.plus(other.row),
-                ownThread.map(own -> own.plus(other.onOwnThread())));
+                ownThread.map(own -> own.plus(other.onOwnThread())),
+                whole.map(all -> all.plus(other.withScaffolding())));
     }
 
     /** Whether it is a request, or a test that uses other threads, waits or sockets. */
@@ -201,7 +227,8 @@ public record TestCost(
         return row.isRequest()
                 || row.handsOver()
                 || Stream.of(MetricType.WAITS, MetricType.SOCKET_WRITES)
-                        .anyMatch(metric -> own(available(Phase.STEADY)).extra(metric.key()) > 0);
+                        .anyMatch(metric ->
+                                withScaffolding().own(available(Phase.STEADY)).extra(metric.key()) > 0);
     }
 
     /**

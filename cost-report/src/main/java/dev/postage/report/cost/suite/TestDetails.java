@@ -30,8 +30,17 @@ public record TestDetails(
     /** The bits of the digest of arguments. Earlier releases stored 31, enough to confirm a guess of a secret. */
     public static final int ARGUMENT_MASK = 0xFF;
 
-    /** What a method or library cost in all runs of the test, without its callees and without one-time work. */
-    public record Use(MethodKey code, Counts cost) {}
+    /**
+     * What a method or library cost in all runs of the test, without its callees and without one-time work.
+     *
+     * @param scaffolding whether the row's totals leave it out
+     */
+    public record Use(MethodKey code, Counts cost, boolean scaffolding) {}
+
+    /** The same details with other costs of the code. */
+    public TestDetails with(List<Use> otherUses, List<InclusiveCost> methods) {
+        return new TestDetails(firstOneTime, laterOneTime, otherUses, arguments, expectsException, methods);
+    }
 
     /** The one-time work in the first runs ({@link Phase#COLD}) or the later ones. */
     public Counts oneTime(Phase phase) {

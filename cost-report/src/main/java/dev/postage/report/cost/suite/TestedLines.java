@@ -9,6 +9,7 @@ import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
@@ -16,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Adds up what the lines of the main code cost in all rows of a suite that was counted with the agent option
@@ -27,6 +30,8 @@ import java.util.Set;
  * own instructions are one entry. One-time work is left out.
  */
 public final class TestedLines {
+
+    private static final MethodKey BACKGROUND = new MethodKey("", MethodWorkload.BACKGROUND, "");
 
     private final Map<MethodKey, MethodCode> main = new HashMap<>();
     private final Set<String> mainClasses = new HashSet<>();
@@ -83,13 +88,18 @@ public final class TestedLines {
         // a request inside a test has no costs of methods, because its work is in the test's
         suite.tests().stream()
                 .filter(row -> !row.inclusive().isEmpty())
-                .forEach(row -> add(row, oneTime.getOrDefault(row.method(), Set.of())));
+                .forEach(row -> add(
+                        row.method(),
+                        row.inclusive(),
+                        row.details().orElseThrow().uses(),
+                        oneTime.getOrDefault(row.method(), Set.of())));
+        addBackground(suite.background(), oneTime.getOrDefault(BACKGROUND, Set.of()));
     }
 
     /** Whether the counts have the costs of calls, which shows that they were made by line. */
     public static boolean areIn(SuiteCost suite) {
-        return suite.tests().stream()
-                .flatMap(row -> row.inclusive().stream())
+        return Stream.concat(
+                        suite.tests().stream().flatMap(row -> row.inclusive().stream()), suite.background().stream())
                 .anyMatch(raw -> SourceSite.in(raw.method().descriptor()).isPresent());
     }
 
@@ -104,14 +114,17 @@ public final class TestedLines {
                 .toList());
         Map<String, Map.Entry<MethodKey, InclusiveCost>> costliest = new HashMap<>();
         Map<String, Long> calls = new HashMap<>();
-        for (TestCost row : suite.tests()) {
-            for (InclusiveCost raw : row.inclusive()) {
+        Map<MethodKey, List<InclusiveCost>> rows = new LinkedHashMap<>();
+        suite.tests().forEach(row -> rows.put(row.method(), row.inclusive()));
+        rows.put(BACKGROUND, suite.background());
+        for (MethodKey row : rows.keySet()) {
+            for (InclusiveCost raw : rows.get(row)) {
                 Entry entry = entryOf(raw);
                 if (entry.site.isEmpty() && (lazy.setsIfMissing(entry.name) || lazy.sets(entry.name))) {
                     calls.merge(entry.name, raw.entries(), Long::sum);
                     costliest.merge(
                             entry.name,
-                            Map.entry(row.method(), raw),
+                            Map.entry(row, raw),
                             (one, other) -> one.getValue().instructions() < raw.instructions() ? other : one);
                 }
             }
@@ -125,9 +138,23 @@ public final class TestedLines {
         return methods;
     }
 
-    private void add(TestCost row, Set<String> oneTime) {
+    private void addBackground(List<InclusiveCost> costs, Set<String> oneTime) {
+        List<TestDetails.Use> own = costs.stream()
+                .filter(raw -> raw.events().containsKey(InclusiveCost.OWN))
+                .map(raw -> new TestDetails.Use(
+                        new MethodKey(
+                                raw.method().className(),
+                                raw.method().name(),
+                                raw.method().descriptor()),
+                        new Counts(raw.events().get(InclusiveCost.OWN), 0, 0),
+                        false))
+                .toList();
+        add(BACKGROUND, costs, own, oneTime);
+    }
+
+    private void add(MethodKey row, List<InclusiveCost> costs, List<TestDetails.Use> uses, Set<String> oneTime) {
         Set<Sum> touched = new HashSet<>();
-        for (InclusiveCost raw : row.inclusive()) {
+        for (InclusiveCost raw : costs) {
             Entry entry = entryOf(raw);
             if (mainClasses.contains(raw.method().className()) && !oneTime.contains(entry.name)) {
                 entry.cost = entry.cost.plus(MethodCost.countsOf(raw));
@@ -136,7 +163,7 @@ public final class TestedLines {
                 }
             }
         }
-        for (TestDetails.Use use : row.details().orElseThrow().uses()) {
+        for (TestDetails.Use use : uses) {
             if (main.containsKey(use.code()) && (oneTime.isEmpty() || !oneTime.contains(ownerOf(use.code())))) {
                 Sum sum = ownInstructions.computeIfAbsent(use.code(), this::lineOf);
                 charge(sum, use.cost().instructions(), use.cost().blocks(), touched);
@@ -145,7 +172,7 @@ public final class TestedLines {
         for (Sum sum : touched) {
             if (sum.inRow > sum.inTopRow) {
                 sum.inTopRow = sum.inRow;
-                sum.topRow = TestCost.nameOf(row.method());
+                sum.topRow = TestCost.nameOf(row);
             }
             sum.inRow = 0;
         }

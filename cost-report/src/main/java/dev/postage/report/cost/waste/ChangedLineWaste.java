@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * @param growth how much more the method costs than before the change
  */
 public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts growth) {
+    /** The name in JSON of the finding that {@link #mocksInLoops} makes. */
+    public static final String MOCK_IN_LOOP = "mock-in-loop";
+
     private static final MethodKey PATTERN = new MethodKey("java.util.regex.Pattern", "<init>", "");
 
     /** Returns the waste, given the {@code argumentLines} of {@link WasteRule#findIn}. */
@@ -43,6 +46,28 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                         .filter(each -> isNew(rule, each) && matters(rule, each))
                         .map(each -> each.asWaste(rule, cost.calls(), "call")))
                 .toList();
+    }
+
+    /** The lines that now call a mock for each item, which is how an N+1 query looks in a unit test. */
+    public Stream<Waste> mocksInLoops(MethodCost before) {
+        long added = before.calls() > 0
+                ? growth.extra(InclusiveCost.MOCK_CALLS)
+                : cost.total().extra(InclusiveCost.MOCK_CALLS);
+        List<SourceSite> repeated = cost.sites().keySet().stream()
+                .filter(site -> added > 0
+                        && cost.sites().get(site).extra(InclusiveCost.MOCK_CALLS) > 1
+                        && cost.sites().get(site).extra(MethodCost.ENTRIES) > cost.calls())
+                .toList();
+        return repeated.stream()
+                .filter(site -> method.changedLines().contains(site.line()) || added > cost.calls())
+                .max(Comparator.comparing(
+                                (SourceSite site) -> method.changedLines().contains(site.line()))
+                        .thenComparingInt(site -> -site.line()))
+                .map(site -> new Waste(
+                        MOCK_IN_LOOP,
+                        call(site).place().with("calls a mock for each item of a loop", Counts.ZERO, Optional.empty()),
+                        "If the real call is a query or a request, that is an N+1: fetch all items at once."))
+                .stream();
     }
 
     /** Only totals are known below a call, whether it compiled a pattern, and perhaps what that took. */

@@ -78,7 +78,7 @@ final class ReportSummary {
 
     private static boolean anyDoubled(ReportDocument report) {
         return ChangedMethod.in(report).stream()
-                .anyMatch(method -> method.doubled().isPresent());
+                .anyMatch(method -> method.doubled().isPresent() || method.repeatsMock());
     }
 
     private static long accepted(ReportDocument report) {

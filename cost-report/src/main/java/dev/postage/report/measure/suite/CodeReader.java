@@ -57,16 +57,22 @@ final class CodeReader {
      * Adds the classes of one JVM.
      *
      * @param layout overrules the agent, which can only tell test code by the name of its folder
+     * @return whether it has main code, none of which the agent took for test code
      */
-    void addClasses(CodeCounts code, Optional<BuildLayout> layout) {
+    boolean addClasses(CodeCounts code, Optional<BuildLayout> layout) {
+        boolean hasMain = false;
+        boolean mistaken = false;
         for (CodeCounts.ClassFile file : code.classFiles()) {
             boolean ofTests = layout.flatMap(
                             known -> CompiledClass.nameIn(file.bytes()).flatMap(known::isTestCode))
                     .orElse(file.ofTests());
+            hasMain |= !ofTests;
+            mistaken |= !ofTests && file.ofTests();
             classes.add(file.bytes(), ofTests).forEach(this::add);
         }
         resourcesListed &= code.resources().isPresent();
         code.resources().orElse(List.of()).forEach(this::addResource);
+        return hasMain && !mistaken;
     }
 
     private void addResource(OwnResource resource) {
@@ -118,7 +124,7 @@ final class CodeReader {
     private static List<TestDetails.Use> uses(CodeCounts.Point point, List<MethodKey> units) {
         return point.uses().stream()
                 .map(use -> new TestDetails.Use(
-                        units.get(use.unit()), new Counts(use.instructions(), use.blocks(), use.bytes())))
+                        units.get(use.unit()), new Counts(use.instructions(), use.blocks(), use.bytes()), false))
                 .toList();
     }
 

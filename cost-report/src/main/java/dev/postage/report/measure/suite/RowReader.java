@@ -62,7 +62,6 @@ final class RowReader {
             return own;
         }
         Counts first = own.first().total().plus(decoder.of(work.first()));
-        Counts range = Items.removedFrom(first);
         Optional<RunCosts> later = own.later()
                 .map(runs -> new RunCosts(
                         runs.runs(),
@@ -73,11 +72,12 @@ final class RowReader {
                 own.method(),
                 own.jvmName(),
                 own.thrown(),
-                new RunCosts(1, first, range, range),
+                single(first),
                 later,
                 own.details().map(known -> known.plus(details)),
                 row,
-                Optional.of(own));
+                Optional.of(own),
+                Optional.empty());
     }
 
     private static TestCost row(
@@ -90,19 +90,23 @@ final class RowReader {
         RowDetails row = ServiceReader.row(counts, point, decoder);
         MethodKey method = MethodKey.normalised(
                 test.className(), uniqueName(test, namesakes), test.method().descriptor());
-        Counts first = decoder.of(test.first());
-        Counts range = Items.removedFrom(first);
+
         return new TestCost(
                 method,
                 test.method().name(),
                 test.thrown(),
-                row.continued() ? RunCosts.NONE : new RunCosts(1, first, range, range),
+                row.continued() ? RunCosts.NONE : single(decoder.of(test.first())),
                 later(test, decoder),
                 details,
                 row);
     }
 
-    private static Optional<RunCosts> later(PointCounts test, CountsDecoder decoder) {
+    static RunCosts single(Counts cost) {
+        Counts range = Items.removedFrom(cost);
+        return new RunCosts(1, cost, range, range);
+    }
+
+    static Optional<RunCosts> later(PointCounts test, CountsDecoder decoder) {
         return test.runs() > 1
                 ? Optional.of(new RunCosts(
                         test.runs() - 1,

@@ -101,7 +101,7 @@ public record SuiteGate(
     private JudgedSuite judge(SuiteCost suite, Optional<SavedSuite> recorded, Rerun rerun, Base base)
             throws LimitException, IOException {
         JudgedSuite checked =
-                check(recorded.map(saved -> saved.comparable(suite)).orElse(suite), recorded, base);
+                check(recorded.map(saved -> saved.comparable(suite)).orElseGet(suite::withScaffolding), recorded, base);
         JudgedSuite judged = recorded.map(saved -> new GateRule(saved, isStrict(recorded), rerun, base).apply(checked))
                 .orElse(checked);
         return new SuiteBooks(judged, judged.isCompared() ? recorded : Optional.empty(), isStrict(recorded), base)

@@ -4,7 +4,9 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsFormatException;
 import dev.postage.agent.counts.CountsReader;
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.ProjectCode;
@@ -58,6 +60,8 @@ public final class SuiteReader {
     private final SortedMap<String, String> metricProblems = new TreeMap<>();
     private final SortedMap<String, String> uncountable = new TreeMap<>();
     private final SortedMap<MethodKey, TestCost> tests = new TreeMap<>();
+    private final Map<MethodKey, TestCost> setUps = new HashMap<>();
+    private final List<InclusiveCost> background = new ArrayList<>();
     private final CountingProblems problems = new CountingProblems();
     private final CodeReader code = new CodeReader();
     private final CallTreeBuilder paths = new CallTreeBuilder();
@@ -99,8 +103,9 @@ public final class SuiteReader {
             Optional<BuildFolders> build = given.isPresent() ? given : BuildFolders.describedBeside(file);
             try {
                 RawCounts counts = counts(file);
-                counts.code().ifPresent(loaded -> code.addClasses(loaded, build.map(BuildFolders::layout)));
-                add(file, counts);
+                boolean hasMainCode = counts.code().isPresent()
+                        && code.addClasses(counts.code().get(), build.map(BuildFolders::layout));
+                add(file, counts, hasMainCode);
                 builds.add(build.map(List::of).orElseGet(() -> BuildFolders.around(file, directory)));
             } catch (IOException e) {
                 if (!oneBuild || !(e.getCause() instanceof CountsFormatException)) {
@@ -140,10 +145,10 @@ public final class SuiteReader {
                 + "', so their numbers cannot be added. Delete the outdated file, or read them one by one");
     }
 
-    private void add(Path file, RawCounts counts) throws IOException {
+    private void add(Path file, RawCounts counts, boolean hasMainCode) throws IOException {
         addConditions(file, counts);
         CountsDecoder decoder = new CountsDecoder(counts);
-        List<TestCost> rows = addRows(counts, decoder);
+        List<TestCost> rows = addRows(counts, decoder, hasMainCode);
         List<TestCost> disjoint = rows.stream().filter(row -> !row.isHandler()).toList();
         counts.service().ifPresent(service -> processes.add(ServiceReader.process(service, disjoint, decoder)));
         new OutsideReader(counts, decoder, disjoint).read(code.classNames()).ifPresent(outside::add);
@@ -168,7 +173,8 @@ public final class SuiteReader {
         conditions.add(oneBuild || conditions.isEmpty() ? SuiteFingerprint.of(counts) : conditions.get(0));
     }
 
-    private List<TestCost> addRows(RawCounts counts, CountsDecoder decoder) {
+    /** Returns the rows of the file's points, with their scaffolding. */
+    private List<TestCost> addRows(RawCounts counts, CountsDecoder decoder, boolean hasMainCode) {
         Optional<BiFunction<PointCounts, CodeCounts.Point, TestDetails>> details =
                 counts.code().map(recorded -> code.add(counts, recorded, decoder));
         Function<PointCounts, List<String>> name = test -> List.of(test.className(), test.sourceName());
@@ -185,8 +191,14 @@ public final class SuiteReader {
                             ? 0
                             : row.allRuns().runs(),
                     Long::sum);
-            tests.merge(row.method(), row, TestCost::plus);
         }
+        Optional<ProductionCounts> production =
+                hasMainCode ? counts.code().flatMap(CodeCounts::production) : Optional.empty();
+        production.ifPresent(known -> background.addAll(known.background()));
+        production
+                .map(known -> new ProductionReader(counts, decoder, details.orElseThrow()).read(rows, known))
+                .orElseGet(rows::stream)
+                .forEach(row -> (row.isSetUp() ? setUps : tests).merge(row.method(), row, TestCost::plus));
         return rows;
     }
 
@@ -240,6 +252,7 @@ public final class SuiteReader {
                         + ", which this release does not know. Read it with the release whose agent wrote it");
             }
         }
+        setUps.forEach(tests::putIfAbsent);
         ProjectCode project = code.code(builds, tests.keySet());
         Stream<String> missing = unfinished.stream()
                 .filter(file -> !oneBuild)
@@ -268,6 +281,7 @@ public final class SuiteReader {
                 outside.stream()
                         .reduce(OutsideWork::plus)
                         .filter(all -> all.jvms() == files.size() && unfinished.isEmpty()),
+                List.copyOf(background),
                 Stream.concat(problems.ofWholeSuite(project.files()), missing).toList());
     }
 

@@ -70,17 +70,17 @@ public final class DoublingRule {
                         .filter(any -> work.growth(method).instructions() > 0));
     }
 
-    /** The total decides, unless the method is merely called more often. */
+    /** The total decides, unless the method is merely called more often. On other threads, a call must double too. */
     private Optional<MetricId> doubles(MethodKey method, MetricId metric, long floor) {
         MethodCost before = work.before(method);
         MethodCost after = work.after(method);
         long old = metric.of(before.total());
         long now = metric.of(after.total());
         double atOldPrice = (double) old / before.calls() * after.calls();
-        return Optional.of(metric)
-                .filter(any -> before.calls() > 0
-                        && now - old >= Math.max(old, floor * before.calls())
-                        && Math.abs(now - atOldPrice) > atOldPrice / 10);
+        boolean otherPrice = work.isBackground() ? now >= 2 * atOldPrice : Math.abs(now - atOldPrice) > atOldPrice / 10;
+        return before.calls() > 0 && now - old >= Math.max(old, floor * before.calls()) && otherPrice
+                ? Optional.of(metric)
+                : Optional.empty();
     }
 
     /** Whether changed methods make nearly all of its calls, and show less than half of its growth. */

@@ -52,7 +52,13 @@ public record MissingTests(List<String> names, boolean mayHaveRunChange) {
         unchecked.replaceAll((row, reason) ->
                 reason == Unchecked.NEW && missing.test(TestCost.nameOf(row)) ? Unchecked.UNCOUNTED : reason);
         List<String> absent = account.absent().stream().filter(missing.negate()).toList();
-        return suite.with(
-                new SuiteAccount(unchecked, account.tolerated(), absent, account.changed(), account.outside()));
+        return suite.with(new SuiteAccount(
+                unchecked,
+                account.tolerated(),
+                absent,
+                account.changed(),
+                account.outside(),
+                account.inBackground(),
+                account.needsMostWork()));
     }
 }

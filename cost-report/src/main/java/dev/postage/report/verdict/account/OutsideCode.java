@@ -1,10 +1,12 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
@@ -22,6 +24,10 @@ import java.util.stream.Stream;
 
 /** Relates the code of a suite, and its changes, to the work outside the rows. */
 final class OutsideCode {
+    /** Upgrading a test framework can make its start this many times as expensive. */
+    private static final int TEST_TOOLS_FACTOR = 3;
+
+    private final SuiteCost suite;
     private final ProjectCode code;
     private final List<CodeChange> changes;
     private final Map<MethodKey, Counts> inRows;
@@ -30,6 +36,7 @@ final class OutsideCode {
     private final Set<MethodKey> nearBackground;
 
     OutsideCode(SuiteCost suite, SavedSuite baseline) {
+        this.suite = suite;
         this.code = suite.code();
         this.changes = Stream.concat(
                         CodeDiff.between(baseline.code(), code).stream(), baseline.changedResources(suite).stream())
@@ -53,9 +60,49 @@ final class OutsideCode {
     /** A changed method that ran in the background, or else one that may have given it work, or else a file. */
     Optional<Site> causeInBackground() {
         return likeliest(this::ranInBackground)
-                .or(() -> likeliest(method ->
-                        nearBackground.contains(method) && code.executed().containsKey(method)))
+                .or(() -> likeliest(this::mayFeedBackground))
                 .or(this::changedFile);
+    }
+
+    /** Whether the main code is judged alone, and the test framework can explain the growth of startup. */
+    boolean mayHaveOtherTestTools(Counts before, Counts now) {
+        return suite.leavesOutScaffolding()
+                && (changes.stream().anyMatch(this::isTestTool)
+                        || now.instructions() < TEST_TOOLS_FACTOR * before.instructions());
+    }
+
+    private boolean isTestTool(CodeChange change) {
+        return change.kind() == CodeChange.Kind.LIBRARY
+                && suite.leavesOutScaffolding()
+                && !inRows.containsKey(change.key());
+    }
+
+    /** Whether the main code is judged alone, and mocks or test code did most of this background work. */
+    boolean isMostlyScaffolding(Counts remainder) {
+        return suite.leavesOutScaffolding()
+                && suite.background().stream()
+                        .anyMatch(cost -> 2 * cost.events().getOrDefault(InclusiveCost.SCAFFOLDING, 0L)
+                                > remainder.instructions());
+    }
+
+    /** Whether {@link BackgroundRule} can judge all changes that may have added to the background. */
+    boolean isComparedByCall() {
+        Set<MethodKey> repeated = suite.background().stream()
+                .filter(cost -> MethodCost.of(cost).byTurns().calls() >= BackgroundRule.MIN_CALLS)
+                .map(MethodCost::keyOf)
+                .collect(Collectors.toSet());
+        List<MethodKey> near = changes.stream()
+                .map(CodeChange::key)
+                .filter(this::mayFeedBackground)
+                .toList();
+        Map<MethodKey, MethodKey> owners = code.files().owners(near);
+        return !near.isEmpty()
+                && changedFile().isEmpty()
+                && near.stream().allMatch(key -> repeated.contains(owners.getOrDefault(key, key)));
+    }
+
+    private boolean mayFeedBackground(MethodKey method) {
+        return nearBackground.contains(method) && code.executed().containsKey(method);
     }
 
     Optional<Site> busiestInBackground() {
@@ -78,7 +125,7 @@ final class OutsideCode {
 
     private Optional<Site> changedFile() {
         return changes.stream()
-                .filter(change -> change.kind().isFile())
+                .filter(change -> change.kind().isFile() && !isTestTool(change))
                 .findFirst()
                 .map(Site::of);
     }

@@ -15,6 +15,8 @@ import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LargeGrowth.Part;
 import dev.postage.report.verdict.LargeGrowth.Site;
+import dev.postage.report.verdict.cause.Base;
+import dev.postage.report.verdict.cause.BaseCommit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,13 +36,14 @@ public final class OutsideGrowth {
     }
 
     /** Empty if either side lacks the figures. */
-    static List<LargeGrowth> of(JudgedSuite judged, SavedSuite baseline) {
+    static List<LargeGrowth> of(JudgedSuite judged, SavedSuite baseline, Base base) {
         if (baseline.outside().isEmpty() || judged.cost().outside().isEmpty()) {
             return List.of();
         }
         OutsideGrowth growth = new OutsideGrowth(judged.cost(), baseline);
+        boolean byMethods = base instanceof BaseCommit && growth.code.isComparedByCall();
         return Stream.concat(
-                        growth.remainder(judged.tests()),
+                        byMethods ? Stream.empty() : growth.remainder(judged.tests()),
                         growth.startup(judged.platform().isPresent()))
                 .toList();
     }
@@ -81,6 +84,9 @@ public final class OutsideGrowth {
         Optional<Site> cause = code.causeAtStartup();
         int platformPercent = otherPlatform ? NoiseThresholds.PLATFORM_PERCENT : 0;
         Counts expected = expected(cause).startup().map(total -> total + total / 100 * platformPercent);
+        if (cause.isEmpty() && code.mayHaveOtherTestTools(expected, now.startup())) {
+            return Stream.empty();
+        }
         List<MetricId> grown = grown(LimitProfile.STARTUP, expected, now.startup());
         return (grown.isEmpty() && cause.isPresent() && !otherPlatform ? largeBesideRows() : grown)
                 .stream()
@@ -107,7 +113,10 @@ public final class OutsideGrowth {
         Optional<Site> cause = code.causeInBackground();
         List<MetricId> grown =
                 grown(LimitProfile.SUITE_REMAINDER, expected(cause).remainder(), now.remainder());
-        boolean fails = !grown.isEmpty() && cause.isPresent() && isBeyondDoubt(rows);
+        boolean fails = !grown.isEmpty()
+                && cause.isPresent()
+                && isBeyondDoubt(rows)
+                && !code.isMostlyScaffolding(now.remainder());
         return grown.stream()
                 .map(metric -> new LargeGrowth(
                         Part.REMAINDER,

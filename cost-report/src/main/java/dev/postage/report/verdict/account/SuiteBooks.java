@@ -43,7 +43,9 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
                 tolerated(changed),
                 baseline.map(saved -> saved.absentTests(suite)).orElse(List.of()),
                 withoutStartup(changed, List.of(suite)),
-                baseline.map(saved -> OutsideGrowth.of(judged, saved)).orElse(List.of())));
+                baseline.map(saved -> OutsideGrowth.of(judged, saved, base)).orElse(List.of()),
+                Set.of(),
+                baseline.map(saved -> saved.format().judgesMainCode()).orElse(true)));
     }
 
     /** Leaves out the static initialisers that ran. They are compared as startup, and can never be part of a row. */

@@ -46,6 +46,9 @@ public final class MeasuredRules implements CauseFinder {
         HIDDEN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
         MOVED_WORK("Only with a saved baseline: growth is waived if the row has taken over another one's work, such as "
                 + "filling a cache. No method that it ran may cost that much more in the whole suite."),
+        EVERYDAY_EDITS("Without `--strict`, growth gets only a notice if it comes from a changed method's log lines "
+                + "outside loops, or from the method handles behind a record's methods. So does a set-up method "
+                + "that keeps its limits together with its tests."),
         CHANGED_CODE("Growth fails if the changed methods that the row ran, with their callees, grew by at least "
                 + "half as much in that row. The same goes for a changed library."),
         ELSEWHERE("Other growth fails if a change can have reached the row, and it repeats when both commits are "
@@ -66,6 +69,7 @@ public final class MeasuredRules implements CauseFinder {
     private final Rerun rerun;
     private final boolean strict;
     private final RequestMix requests;
+    private final List<OwnGrowth> unedited;
     private final MethodTotals totals;
     private final ChangeCosts costs;
     private final Set<MethodKey> testCode;
@@ -81,12 +85,10 @@ public final class MeasuredRules implements CauseFinder {
         this.rerun = rerun;
         this.strict = strict;
         this.requests = new RequestMix(changes, suite.tests());
-        this.totals = new MethodTotals(
-                changes.baseline(),
-                suite.cost(),
-                OwnGrowth.ofCompared(suite.tests()).stream()
-                        .filter(row -> !row.test().edited())
-                        .toList());
+        this.unedited = OwnGrowth.ofCompared(suite.tests()).stream()
+                .filter(row -> !row.test().edited())
+                .toList();
+        this.totals = new MethodTotals(changes.baseline(), suite.cost(), unedited);
         this.costs = new ChangeCosts(changes, suite.cost(), base, totals);
         this.testCode = suite.cost().code().methods().stream()
                 .filter(MethodCode::ofTests)
@@ -208,6 +210,7 @@ public final class MeasuredRules implements CauseFinder {
             case OTHER_WORK ->
                 waiveIf(changes.isRepaired(row), Waiver.REPAIRED)
                         .or(() -> waiveIf(changes.hasOtherData(row), Waiver.OTHER_DATA))
+                        .or(() -> waiveIf(mayCleanUpOtherTests(measured), Waiver.OTHER_DATA))
                         .or(() -> waiveIf(changes.isEdited(row) && !outgrewItsEdit(row), Waiver.OTHER_TEST))
                         .or(() -> waiveIf(
                                 base instanceof BaseCommit commit
@@ -219,6 +222,7 @@ public final class MeasuredRules implements CauseFinder {
                         .or(() -> waiveIf(isNoiseOfRequests(row), Waiver.UNCONFIRMED));
             case HIDDEN_CODE -> changes.hasKnownCode(row) ? Optional.empty() : Decision.fail(Optional.empty());
             case MOVED_WORK -> waiveIf(base instanceof Base.Saved && isMovedWork(measured), Waiver.MOVED);
+            case EVERYDAY_EDITS -> waiveIf(isEveryday(measured), Waiver.SMALL);
             case CHANGED_CODE -> measured.cause().flatMap(cause -> Decision.fail(Optional.of(cause)));
             case ELSEWHERE ->
                 base instanceof BaseCommit ? elsewhereBetweenCommits(measured) : elsewhereSinceSaving(measured);
@@ -231,6 +235,17 @@ public final class MeasuredRules implements CauseFinder {
                 && changes.reaching(row).stream().anyMatch(change -> !change.ofTests());
     }
 
+    private boolean isEveryday(Case measured) {
+        OwnGrowth row = measured.row();
+        if (strict
+                || measured.size() == GrowthSize.SMALL
+                || row.test().cost().whole().isEmpty()) {
+            return false;
+        }
+        return EverydayGrowth.isIncidental(row, costs.in(row))
+                || (row.test().cost().isSetUp() && EverydayGrowth.isSmallBesideTests(row, unedited));
+    }
+
     private boolean hasOtherRequests(Case measured) {
         OwnGrowth row = measured.row();
         if (!row.isRequest() || requests.isSame(row) || row.grown().stream().anyMatch(row::cheapestGrew)) {
@@ -241,6 +256,15 @@ public final class MeasuredRules implements CauseFinder {
                 && row.breaksLimitOnOperations()
                 && measured.cause().isPresent();
         return !settledByRecount;
+    }
+
+    /** Set-up also removes what earlier tests have left, and a saved baseline cannot run the same tests again. */
+    private boolean mayCleanUpOtherTests(Case measured) {
+        OwnGrowth row = measured.row();
+        return row.test().cost().isSetUp()
+                && base instanceof Base.Saved
+                && measured.cause().isEmpty()
+                && (requests.isAnyTestEdited() || !RequestMix.hasSameCount(row));
     }
 
     private boolean onlyPolledLonger(Case measured) {
@@ -320,7 +344,7 @@ public final class MeasuredRules implements CauseFinder {
     private boolean grewInTestCode(OwnGrowth row) {
         TestCost cost = row.test().cost();
         Counts outside = cost.details().orElseThrow().uses().stream()
-                .filter(use -> testCode.contains(use.code()))
+                .filter(use -> testCode.contains(use.code()) && !use.scaffolding())
                 .map(TestDetails.Use::cost)
                 .reduce(cost.ownInAllRuns(), Counts::minus);
         return row.grown().stream()

@@ -43,7 +43,7 @@ final class MethodTotals {
             return new ChangeCost(
                     change, now, cost, cost, 0, Counts.ZERO, Double.POSITIVE_INFINITY, change.callsMore());
         }
-        Counts least = cost.filter(label -> !label.equals(MethodCost.ENTRIES)).minus(row.totalBefore());
+        Counts least = cost.retaining(MethodCost.OPERATIONS).minus(row.totalBefore());
         Optional<Counts> moved = change.kind() == CodeChange.Kind.LIBRARY
                 ? Optional.of(now(change.key()).minus(baseline.code().costOf(change.key())))
                 : saved(key).map(before -> now(key).minus(atCalls(before, now(key))));

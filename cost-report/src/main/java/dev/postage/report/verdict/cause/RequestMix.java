@@ -22,6 +22,10 @@ public final class RequestMix {
         this.anyClientEdited = newOrEdited.stream().anyMatch(RequestMix::mayBeClient);
     }
 
+    boolean isAnyTestEdited() {
+        return anyTestEdited;
+    }
+
     /** Whether nothing suggests that the row got other requests. */
     public boolean isSame(OwnGrowth row) {
         return hasSameCount(row) && hasSameClients(row);
@@ -48,6 +52,7 @@ public final class RequestMix {
                         MetricType.HANDOFFS,
                         MetricType.THREADS_STARTED,
                         MetricType.WAITS)
-                .anyMatch(metric -> test.cost().allRuns().total().extra(metric.key()) > 0);
+                .anyMatch(metric ->
+                        test.cost().withScaffolding().allRuns().total().extra(metric.key()) > 0);
     }
 }

@@ -68,6 +68,7 @@ public sealed interface Rerun {
         public boolean covers(JudgedTest test) {
             TestCost again = rows.get(test.cost().method());
             return again != null
+                    && again.whole().isPresent() == test.cost().whole().isPresent()
                     && again.thrown() <= test.cost().thrown()
                     && again.allRuns().runs() == test.cost().allRuns().runs();
         }
@@ -92,6 +93,7 @@ public sealed interface Rerun {
                 Optional.ofNullable(counted.get(test.cost().method()))
                         .filter(row -> row.thrown() <= test.cost().thrown() && !base.isRepaired(row))
                         .filter(row -> row.row().isRequest()
+                                || row.isSetUp()
                                 || row.allRuns().runs() == test.cost().allRuns().runs())
                         .map(row -> JudgedTest.unchecked(row, Optional.of(base)))
                         .filter(row -> row.runsBefore() == row.cost().allRuns().runs())

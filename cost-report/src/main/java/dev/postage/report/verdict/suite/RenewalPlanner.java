@@ -157,6 +157,7 @@ public final class RenewalPlanner {
                 && baseline.kind(entry.name()) == kind
                 && details.ownThread()
                         == (kind == RowKind.TEST && test.ownThread().isEmpty())
+                && details.scaffolding().isPresent() == test.whole().isPresent()
                 && details.arguments() == test.details().get().arguments()
                 && hasSameRuns(test);
     }
@@ -171,6 +172,7 @@ public final class RenewalPlanner {
                 suite.hasTests() && !hasNewRows && changes.stream().noneMatch(CodeChange::ofTests);
         return before == test.allRuns().runs()
                 || test.row().kind() == RowKind.JOB
+                || test.isSetUp()
                 || (test.row().isRequest() && sameClients);
     }
 

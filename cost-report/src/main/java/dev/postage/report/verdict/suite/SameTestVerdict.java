@@ -46,7 +46,13 @@ public record SameTestVerdict(JudgedSuite trial, Map<MethodKey, JudgedTest> repl
                         merged(today.causes(), trial.causes()),
                         merged(today.notices(), trial.notices()))
                 .with(new SuiteAccount(
-                        unchecked, account.tolerated(), account.absent(), account.changed(), account.outside()));
+                        unchecked,
+                        account.tolerated(),
+                        account.absent(),
+                        account.changed(),
+                        account.outside(),
+                        account.inBackground(),
+                        account.needsMostWork()));
     }
 
     private List<GrowthCause> merged(List<GrowthCause> today, List<GrowthCause> ofTrial) {

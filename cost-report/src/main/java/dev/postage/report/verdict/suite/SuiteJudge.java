@@ -98,7 +98,7 @@ public record SuiteJudge(Optional<SavedSuite> baseline, List<ScopedLimit> comman
                         .filter(scoped -> !HandlerLimits.isMeantForParent(
                                 scoped, test.cost().method().name()))
                         .toList()
-                : commandLine;
+                : test.cost().isSetUp() ? List.of() : commandLine;
         List<DefaultLimit> defaults = baseline.isEmpty()
                 ? List.of()
                 : test.before(Phase.STEADY)

@@ -53,7 +53,7 @@ final class SuiteCacheIT {
             List.of(SKIPPED),
             List.of(),
             new BuiltCode(Map.of()),
-            new SavedMethodCosts(List.of(), Map.of()),
+            new SavedMethodCosts(List.of(), Map.of(), Map.of()),
             List.of("A note."));
 
     private static final String ADD_SUBMODULE =

@@ -139,12 +139,13 @@ public final class ChangedMethodSections {
      * grew.
      */
     private Text mark(ChangedMethod method, ChangedMethod.Compared cost) {
-        if (!cost.hasGrown()) {
+        if (!cost.hasGrown() && !method.repeatsMock()) {
             return Optional.ofNullable(unseen.get(method.cause()))
                     .map(metric -> marks.get(method.cause()).then(" (" + MetricWords.name(metric) + ")"))
                     .orElse(Text.EMPTY);
         }
-        return marks.getOrDefault(method.cause(), method.doubled().isPresent() ? NOTICE : Text.EMPTY);
+        return marks.getOrDefault(
+                method.cause(), method.doubled().isPresent() || method.repeatsMock() ? NOTICE : Text.EMPTY);
     }
 
     /** A method that is the cause of a failure or another notice gets no second sentence. */

@@ -93,7 +93,12 @@ record SuiteStatements(TestSuite suite, SuiteTables tables, boolean complete) {
         cells.numbers(brief(statement.mean()))
                 .add(Cell.text(row.test().later().isEmpty() ? name : name.then(runs)))
                 .add(new ItemTables(complete)
-                        .name(ItemCost.of(statement.metric(), statement.item(), statement.mean())));
+                        .name(new ItemCost(
+                                statement.metric(),
+                                statement.item(),
+                                statement.mean(),
+                                statement.likelyNPlusOne(),
+                                Optional.empty())));
     }
 
     private static String brief(Amount amount) {

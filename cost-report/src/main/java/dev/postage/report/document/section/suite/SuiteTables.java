@@ -101,7 +101,7 @@ final class SuiteTables {
     }
 
     static String noun(RowKind kind) {
-        return kind.name().toLowerCase(Locale.ROOT);
+        return kind == RowKind.SET_UP ? "set-up method" : kind.name().toLowerCase(Locale.ROOT);
     }
 
     String measuredIn() {

@@ -35,8 +35,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
 
     /** Sentences about whatever was left out, not checked, or waived. */
     public List<String> warnings() {
-        List<String> notes =
-                new ArrayList<>(suite.notCompared().map(SuiteWarnings::gaps).orElse(List.of()));
+        List<String> notes = new ArrayList<>(suite.notCompared().map(this::gaps).orElse(List.of()));
         suite.baseline().map(this::baselineWarnings).ifPresent(notes::addAll);
         notes.addAll(0, limitWarnings());
         notes.addAll(0, growth(true));
@@ -120,12 +119,13 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                         check -> check.waiver().orElseThrow(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static List<String> gaps(NotCompared gaps) {
+    private List<String> gaps(NotCompared gaps) {
         List<String> notes = new ArrayList<>();
         addList(
                 notes,
                 "change",
-                "Changed code ran outside every test and request, so it was NOT CHECKED on its own: %s. To give it a row, add the agent option delivery=package.Class#method.",
+                "Changed code ran outside every test and request, so it was NOT CHECKED on its own: %s."
+                        + (upgrade ? "" : " To give it a row, add the agent option delivery=package.Class#method."),
                 gaps.changes().stream()
                         .map(change -> CauseFormatter.name(change.code()) + " on thread '" + change.thread() + "'")
                         .toList());

@@ -1,0 +1,156 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.PointCounts;
+import dev.postage.agent.counts.ProductionCounts;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.suite.RowDetails;
+import dev.postage.report.cost.suite.RunCosts;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.cost.suite.TestDetails;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.CountsDecoder;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.MetricLabels;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Turns the rows of one counts file into what the main code costs in them, with the libraries that it calls.
+ *
+ * @param names from {@link CodeReader#add}
+ */
+record ProductionReader(
+        RawCounts counts, CountsDecoder decoder, BiFunction<PointCounts, CodeCounts.Point, TestDetails> names) {
+    /** Takes the scaffolding off the rows of the file's points, and adds the set-up methods. */
+    Stream<TestCost> read(List<TestCost> rows, ProductionCounts production) {
+        Stream<TestCost> tests = IntStream.range(0, rows.size())
+                .mapToObj(point -> rows.get(point).lacksHandedOver()
+                        ? rows.get(point)
+                        : without(
+                                rows.get(point),
+                                counts.points().get(point),
+                                production.points().get(point)));
+        Stream<TestCost> setUps = production.setUps().stream()
+                .filter(setUp -> setUp.details().problem().isEmpty())
+                .map(setUp -> without(row(setUp), setUp.counts(), setUp.scaffolding()))
+                .filter(setUp -> !isSharedByTests(setUp, rows));
+        return Stream.concat(tests, setUps);
+    }
+
+    /** The constructor of a test instance that several tests share does one-time work. */
+    private static boolean isSharedByTests(TestCost setUp, List<TestCost> rows) {
+        return setUp.later().isEmpty()
+                && rows.stream()
+                                .filter(setUp::prepares)
+                                .mapToLong(test -> test.allRuns().runs())
+                                .sum()
+                        != 1;
+    }
+
+    private TestCost row(ProductionCounts.SetUp setUp) {
+        PointCounts point = setUp.counts();
+        return new TestCost(
+                MethodKey.normalised(
+                        point.className(), point.sourceName(), point.method().descriptor()),
+                point.sourceName(),
+                0,
+                RowReader.single(decoder.of(point.first())),
+                RowReader.later(point, decoder),
+                Optional.of(names.apply(point, setUp.details())),
+                RowDetails.SET_UP);
+    }
+
+    private TestCost without(TestCost row, PointCounts point, ProductionCounts.Scaffolding work) {
+        TestDetails details = row.details().orElseThrow();
+        List<TestDetails.Use> leftOut = names.apply(
+                        point, new CodeCounts.Point(work.first(), work.later(), work.uses(), 0, ""))
+                .uses();
+        return new TestCost(
+                row.method(),
+                row.jvmName(),
+                row.thrown(),
+                RowReader.single(minus(row.first().total(), decoder.of(work.first()))),
+                row.later()
+                        .map(runs -> new RunCosts(
+                                runs.runs(),
+                                minus(runs.total(), decoder.of(work.later())),
+                                minus(runs.lowest(), runs.lowest().minus(decoder.of(work.lowestRest()))),
+                                minus(runs.highest(), runs.highest().minus(decoder.of(work.highestRest()))))),
+                Optional.of(details.with(without(details.uses(), leftOut), details.inclusive())),
+                row.row(),
+                row.ownThread(),
+                Optional.of(withScaffolding(row)));
+    }
+
+    /** Calls are counted even on mocks, and a test's own waits show how long it has polled. */
+    private static Counts minus(Counts all, Counts scaffolding) {
+        return all.minus(scaffolding.filter(
+                        key -> !MetricLabels.isRequested(key) && !key.equals(MetricType.WAITS.key())))
+                .positivePart();
+    }
+
+    /** The test code stays in the list, because it shows whether the row was edited. */
+    private static List<TestDetails.Use> without(List<TestDetails.Use> uses, List<TestDetails.Use> scaffolding) {
+        Map<MethodKey, Counts> open = scaffolding.stream()
+                .collect(Collectors.toMap(TestDetails.Use::code, TestDetails.Use::cost, Counts::plus));
+        List<TestDetails.Use> rest = new ArrayList<>();
+        for (TestDetails.Use use : uses) {
+            if (!open.containsKey(use.code())) {
+                rest.add(use);
+            } else if (!use.code().name().equals(MethodCode.LIBRARY)) {
+                rest.add(new TestDetails.Use(use.code(), use.cost(), true));
+            } else {
+                Counts remaining = use.cost().minus(open.get(use.code()));
+                open.put(use.code(), Counts.ZERO.minus(remaining).positivePart());
+                rest.add(new TestDetails.Use(use.code(), remaining, false));
+            }
+        }
+        rest.removeIf(use -> use.cost().instructions() <= 0);
+        return rest;
+    }
+
+    /** In the file, the totals of a row include its scaffolding, but those of its methods do not. */
+    private static TestCost withScaffolding(TestCost row) {
+        Optional<TestDetails> details = row.details()
+                .map(known -> known.with(
+                        known.uses(),
+                        known.inclusive().stream()
+                                .map(ProductionReader::withScaffolding)
+                                .toList()));
+        return new TestCost(
+                row.method(),
+                row.jvmName(),
+                row.thrown(),
+                row.first(),
+                row.later(),
+                details,
+                row.row(),
+                row.ownThread(),
+                Optional.empty());
+    }
+
+    private static InclusiveCost withScaffolding(InclusiveCost cost) {
+        if (!cost.events().containsKey(InclusiveCost.SCAFFOLDING)) {
+            return cost;
+        }
+        Map<String, Long> events = new HashMap<>(cost.events());
+        events.merge(InclusiveCost.ARRAY_BYTES, events.getOrDefault(InclusiveCost.SCAFFOLDING_ARRAYS, 0L), Long::sum);
+        return new InclusiveCost(
+                cost.method(),
+                cost.entries(),
+                cost.instructions() + events.get(InclusiveCost.SCAFFOLDING),
+                cost.blocks() + events.getOrDefault(InclusiveCost.SCAFFOLDING_OBJECTS, 0L),
+                events);
+    }
+}

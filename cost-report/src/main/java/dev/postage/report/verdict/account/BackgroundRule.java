@@ -1,0 +1,46 @@
+package dev.postage.report.verdict.account;
+
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.runs.MethodKey;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides which changed methods have grown by enough to fail on threads that work for no test or request. */
+public final class BackgroundRule {
+    /** A method with fewer calls may be starting a server, and its mean says little. */
+    static final int MIN_CALLS = 3;
+
+    /** The instructions that a call must add. */
+    private static final long MIN_ADDED = 1_000;
+
+    private BackgroundRule() {}
+
+    /**
+     * The methods that fail if their growth repeats.
+     *
+     * @param strict whether any doubling does
+     */
+    public static Set<MethodKey> suspects(MethodWorkload work, boolean strict) {
+        DoublingRule rule = new DoublingRule(work);
+        return work.after().keySet().stream()
+                .filter(method ->
+                        Math.min(work.before(method).calls(), work.after(method).calls()) >= MIN_CALLS)
+                .filter(method -> rule.doubled(method)
+                        .filter(metric -> strict
+                                || !(metric instanceof Metric)
+                                || isLarge(work.before(method), work.after(method)))
+                        .isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isLarge(MethodCost before, MethodCost after) {
+        return perCall(after) - perCall(before) >= Math.max(MIN_ADDED, perCall(before));
+    }
+
+    private static long perCall(MethodCost cost) {
+        return (cost.total().instructions() - cost.total().extra(InclusiveCost.INCIDENTAL)) / cost.calls();
+    }
+}

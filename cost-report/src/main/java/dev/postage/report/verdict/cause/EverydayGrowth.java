@@ -1,0 +1,62 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.Bound;
+import java.util.List;
+
+/** Recognises growth that breaks a wide limit, but says too little about production to block a merge. */
+final class EverydayGrowth {
+    /** A logger's objects, bytes and writes are not measured, so each of its instructions excuses this many. */
+    private static final int MOST_PER_INSTRUCTION = 4;
+
+    private EverydayGrowth() {}
+
+    /** Whether the row would keep its limits without the new log lines and method handles of its changed methods. */
+    static boolean isIncidental(OwnGrowth row, List<ChangeCost> costs) {
+        long added = costs.stream()
+                .filter(cost -> costs.stream().noneMatch(cost::isWithin))
+                .mapToLong(cost -> cost.growth().extra(InclusiveCost.INCIDENTAL))
+                .sum();
+        double perRun = (double) added / row.test().cost().allRuns().runs();
+        return added > 0
+                && row.grown().stream().allMatch(check -> {
+                    MetricId metric = check.limit().measure().id();
+                    double excused = metric == Metric.INSTRUCTIONS ? perRun : MOST_PER_INSTRUCTION * perRun;
+                    return isWork(metric) && row.growth(metric) - excused <= OwnGrowth.allowedGrowth(check);
+                });
+    }
+
+    /** Whether a set-up method keeps its limits together with its tests, as after preparing their work in advance. */
+    static boolean isSmallBesideTests(OwnGrowth setUp, List<OwnGrowth> rows) {
+        List<OwnGrowth> tests = rows.stream()
+                .filter(row -> setUp.test().cost().prepares(row.test().cost()))
+                .toList();
+        Counts before = tests.stream().map(OwnGrowth::totalBefore).reduce(Counts.ZERO, Counts::plus);
+        Counts now = tests.stream().map(row -> row.test().cost().ownInAllRuns()).reduce(Counts.ZERO, Counts::plus);
+        long runs = tests.stream()
+                .mapToLong(row -> row.test().cost().allRuns().runs())
+                .sum();
+        return runs > 0
+                && setUp.grown().stream().allMatch(check -> {
+                    MetricId metric = check.limit().measure().id();
+                    long earlier = metric.of(before) + Math.round(runs * setUp.meanBefore(metric));
+                    long later = metric.of(now) + Math.round(runs * OwnGrowth.value(check.actual()));
+                    return Allowance.of((Bound.Growth) check.limit().bound(), new Amount(earlier, runs))
+                            .permits(new Amount(later, runs));
+                });
+    }
+
+    private static boolean isWork(MetricId metric) {
+        return metric instanceof Metric
+                || metric.type() == MetricType.FILE_WRITES
+                || metric.type() == MetricType.FILE_BYTES_WRITTEN
+                || metric.type() == MetricType.EXCEPTIONS
+                || metric.type() == MetricType.BYTES_PROCESSED;
+    }
+}
