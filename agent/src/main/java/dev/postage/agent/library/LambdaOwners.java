@@ -5,26 +5,50 @@ import java.util.Map;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.Handle;
+import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
-/** Finds the method in whose source each lambda of a class stands. Methods are given as {@code name.descriptor}. */
+/** Finds the method that contains each lambda and {@linkplain #isWoven woven part}, as {@code name.descriptor}. */
 public final class LambdaOwners {
+    private static final String BODY = "_aroundBody";
+
     private final Map<String, String> creators = new HashMap<>();
+    private final Map<String, Integer> bodyLines = new HashMap<>();
+    private int bodyLine = 1;
 
     /** Reads a valid class file. */
     public LambdaOwners(byte[] classFile) {
-        new ClassReader(classFile).accept(new Scan(), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        this(new ClassReader(classFile));
+    }
+
+    public LambdaOwners(ClassReader reader) {
+        reader.accept(new Scan(), ClassReader.SKIP_FRAMES);
     }
 
     /** The owner of a lambda; any other method is its own. */
     public String of(String name, String descriptor) {
         String method = name + "." + descriptor;
         // bounded, because generated lambdas could create each other
-        for (int depth = 0; depth < creators.size() && creators.containsKey(method); depth++) {
-            method = creators.get(method);
+        for (int depth = 0; depth < creators.size() && creators.containsKey(id(method)); depth++) {
+            method = creators.get(id(method));
         }
         return method;
+    }
+
+    /** AspectJ gives its own code line 1, and inlined advice the aspect's lines. Both get the body's first line. */
+    public int line(String method, int line) {
+        return line == 1 || method.contains("$advice.") ? bodyLines.getOrDefault(method, line) : line;
+    }
+
+    /** Whether AspectJ has moved a method's body, or copied an around advice, into the method of this name. */
+    public static boolean isWoven(String name) {
+        return name.contains(BODY);
+    }
+
+    private static String id(String method) {
+        int body = method.lastIndexOf(BODY, method.indexOf('.'));
+        return body < 0 ? method : method.substring(body, method.indexOf('.'));
     }
 
     private final class Scan extends ClassVisitor {
@@ -35,20 +59,46 @@ public final class LambdaOwners {
         @Override
         public MethodVisitor visitMethod(
                 int access, String name, String descriptor, String signature, String[] thrown) {
-            return name.equals("$deserializeLambda$")
-                    ? null
-                    : new MethodVisitor(Opcodes.ASM9) {
-                        @Override
-                        public void visitInvokeDynamicInsn(
-                                String called, String type, Handle bootstrap, Object... arguments) {
-                            if (arguments.length > 1
-                                    && arguments[1] instanceof Handle body
-                                    && isLambda(body.getName())) {
-                                creators.putIfAbsent(body.getName() + "." + body.getDesc(), name + "." + descriptor);
-                            }
-                        }
-                    };
+            if (name.equals("$deserializeLambda$")) {
+                return null;
+            }
+            String method = name + "." + descriptor;
+            return new MethodVisitor(Opcodes.ASM9) {
+                @Override
+                public void visitInvokeDynamicInsn(String called, String type, Handle bootstrap, Object... arguments) {
+                    if (arguments.length > 1 && arguments[1] instanceof Handle body && isLambda(body.getName())) {
+                        creators.putIfAbsent(body.getName() + "." + body.getDesc(), method);
+                    }
+                }
+
+                @Override
+                public void visitMethodInsn(int opcode, String owner, String called, String type, boolean onInterface) {
+                    int closure = closureNumber(owner);
+                    if (closure > 0 || isWoven(called)) {
+                        creators.putIfAbsent(closure > 0 ? BODY + (closure - 1) : id(called + "."), method);
+                    }
+                }
+
+                @Override
+                public void visitLineNumber(int line, Label start) {
+                    // in the class file, a body is followed by the parts that wrap it
+                    if (isWoven(name) && !bodyLines.containsKey(method)) {
+                        bodyLine = line == 1 || name.endsWith("$advice") ? bodyLine : line;
+                        bodyLines.put(method, bodyLine);
+                        bodyLines.put(creators.getOrDefault(id(method), method), bodyLine);
+                    }
+                }
+            };
         }
+    }
+
+    /** 3 for {@code Rules$AjcClosure3}, which runs {@code _aroundBody2}; 0 for any other class. */
+    private static int closureNumber(String type) {
+        int number = 0;
+        for (int i = type.indexOf("$AjcClosure"); i >= 0 && i < type.length(); i++) {
+            number = 10 * number + Math.max(0, Character.digit(type.charAt(i), 10));
+        }
+        return number;
     }
 
     /** As the compilers of Java, Kotlin and Scala name them. */

@@ -42,7 +42,7 @@ public record ChangedCode(
     }
 
     boolean hasLambdaName() {
-        return method.filter(name -> name.startsWith("lambda$") || name.contains("$lambda"))
+        return method.filter(name -> name.startsWith("lambda$") || name.matches(".*(\\$lambda|_aroundBody).*"))
                 .isPresent();
     }
 

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
  * {@code fee$lambda$N}, {@code Tariff$N}. Several methods or classes may then share a name. A stable name maps to itself.
  */
 public final class SourceNames {
-    /** After a dollar sign, and in the forms of older Kotlin compilers and of Groovy. */
-    private static final Pattern NUMBER = Pattern.compile("(\\$(?:lambda-)?|_closure)[0-9]+");
+    /** After a dollar sign, and in the forms of older Kotlin compilers, Groovy and AspectJ. */
+    private static final Pattern NUMBER =
+            Pattern.compile("(\\$(?:lambda-|tjp_|AjcClosure)?|_closure|_aroundBody)[0-9]+");
 
     private SourceNames() {}
 
@@ -20,7 +21,14 @@ public final class SourceNames {
 
     /** The name of a class, type or method without its numbers. */
     public static String stable(String name) {
-        return name.indexOf('$') >= 0 && hasDigit(name) ? NUMBER.matcher(name).replaceAll("$1N") : name;
+        boolean generated = name.indexOf('$') >= 0 || name.contains("_aroundBody");
+        return generated && hasDigit(name) ? NUMBER.matcher(name).replaceAll("$1N") : name;
+    }
+
+    /** The name of the method that AspectJ has moved code out of; any other name stays as it is. */
+    public static String unwoven(String method) {
+        int body = method.indexOf("_aroundBody");
+        return body < 0 ? method : method.substring(0, body).replaceFirst("^(init|clinit)\\$$", "<$1>");
     }
 
     /** The name of a class without its package and its numbers. */

@@ -2,6 +2,7 @@ package dev.postage.agent.instrument.lines;
 
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.InlinedLines;
+import dev.postage.agent.library.LambdaOwners;
 import java.util.HashMap;
 import java.util.Map;
 import net.bytebuddy.jar.asm.Handle;
@@ -19,12 +20,16 @@ public final class LineDigests extends MethodVisitor {
     private static final int DIGEST_BITS = 16;
 
     private final InlinedLines inlined;
+    private final LambdaOwners owners;
+    private final String method;
     private final Map<String, int[]> hashes = new HashMap<>();
     private int[] hash = new int[1];
 
-    LineDigests(InlinedLines inlined) {
+    LineDigests(InlinedLines inlined, LambdaOwners owners, String method) {
         super(Opcodes.ASM9);
         this.inlined = inlined;
+        this.owners = owners;
+        this.method = method;
     }
 
     /** Whether the method was compiled without line numbers. */
@@ -42,7 +47,8 @@ public final class LineDigests extends MethodVisitor {
         int folded = (whole ^ (whole >>> DIGEST_BITS)) & ((1 << DIGEST_BITS) - 1);
         // the extra bit keeps leading zeros
         String digest = Integer.toHexString(folded | (1 << DIGEST_BITS)).substring(1);
-        return new SourceSite(inlined.sourceFile(lineNumber), inlined.sourceLine(lineNumber), digest, callee);
+        int line = inlined.sourceLine(owners.line(method, lineNumber));
+        return new SourceSite(inlined.sourceFile(lineNumber), line, digest, LambdaOwners.isWoven(callee) ? "" : callee);
     }
 
     private String place(int lineNumber) {
@@ -63,10 +69,11 @@ public final class LineDigests extends MethodVisitor {
     }
 
     private void addName(String name) {
+        boolean woven = LambdaOwners.isWoven(name) || name.startsWith("ajc$tjp_") || name.contains("$AjcClosure");
         boolean numbering = false;
         for (int i = 0; i < name.length(); i++) {
             char next = name.charAt(i);
-            numbering = next == '$' || (numbering && next >= '0' && next <= '9');
+            numbering = next == '$' || ((numbering || woven) && next >= '0' && next <= '9');
             if (!numbering) {
                 add(next);
             }

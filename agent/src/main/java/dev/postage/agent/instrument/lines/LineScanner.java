@@ -1,6 +1,7 @@
 package dev.postage.agent.instrument.lines;
 
 import dev.postage.agent.library.InlinedLines;
+import dev.postage.agent.library.LambdaOwners;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import net.bytebuddy.jar.asm.Opcodes;
 /** Reads the source file of a class and the lines of its methods, before they are split by line. */
 public final class LineScanner extends ClassVisitor {
     private final Map<String, LineDigests> methods = new HashMap<>();
+    private LambdaOwners owners;
     private String file = "";
     private String className = "";
     private InlinedLines inlined = new InlinedLines("", "", "");
@@ -22,6 +24,7 @@ public final class LineScanner extends ClassVisitor {
 
     public static LineScanner of(ClassReader reader) {
         LineScanner scanner = new LineScanner();
+        scanner.owners = new LambdaOwners(reader);
         reader.accept(scanner, ClassReader.SKIP_FRAMES);
         return scanner;
     }
@@ -60,7 +63,7 @@ public final class LineScanner extends ClassVisitor {
         if (file.isEmpty() || (access & Opcodes.ACC_BRIDGE) != 0 || name.startsWith("access$")) {
             return null;
         }
-        LineDigests lines = new LineDigests(inlined);
+        LineDigests lines = new LineDigests(inlined, owners, name + "." + descriptor);
         methods.put(name + descriptor, lines);
         return lines;
     }

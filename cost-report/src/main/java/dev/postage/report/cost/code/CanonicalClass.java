@@ -25,7 +25,8 @@ import org.objectweb.asm.Opcodes;
  * them a fresh constant pool. Whatever this class does not filter out is therefore part of the digest.
  */
 final class CanonicalClass extends ClassVisitor {
-    private static final Pattern SYNTHETIC_METHOD = Pattern.compile("(lambda|access)\\$.*|.*\\$lambda[$-].*");
+    private static final Pattern SYNTHETIC_METHOD =
+            Pattern.compile("(lambda|access|ajc)\\$.*|.*(\\$lambda[$-]|_aroundBody).*");
 
     private final ClassWriter header;
     private final boolean withCode;
@@ -73,7 +74,7 @@ final class CanonicalClass extends ClassVisitor {
                 String text = super.readUTF8(offset, buffer);
                 // the "$1" of a regular expression is no such number
                 boolean numbered = text != null
-                        && text.indexOf('$') >= 0
+                        && (text.indexOf('$') >= 0 || text.contains("_aroundBody"))
                         && (text.contains(nested)
                                 || SYNTHETIC_METHOD.matcher(text).matches());
                 return numbered ? SourceNames.stable(text) : text;
@@ -191,6 +192,9 @@ final class CanonicalClass extends ClassVisitor {
     @Override
     public MethodVisitor visitMethod(int access, String method, String descriptor, String signature, String[] thrown) {
         ClassWriter copy = member(method + descriptor, isInternal(access) || method.equals("<clinit>"));
+        if (GeneratedMethods.isAspectGlue(name, method)) {
+            return null;
+        }
         // SKIP_DEBUG would also drop the parameter names that reflection sees
         return new MethodVisitor(Opcodes.ASM9, copy.visitMethod(access, method, descriptor, signature, thrown)) {
             @Override

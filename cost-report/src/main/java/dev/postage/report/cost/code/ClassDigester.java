@@ -1,14 +1,18 @@
 package dev.postage.report.cost.code;
 
 import dev.postage.agent.library.InlinedLines;
+import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.runs.MethodKey;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -17,11 +21,14 @@ final class ClassDigester extends ClassVisitor {
     private final Digest declaration = new Digest();
     private final List<Digest> fields = new ArrayList<>();
     private final List<MethodDigester> methods = new ArrayList<>();
+    private final Optional<LambdaOwners> owners;
     private String className = "";
     private InlinedLines source = new InlinedLines("", "", "");
 
-    private ClassDigester() {
+    private ClassDigester(byte[] classFile) {
         super(Opcodes.ASM9);
+        boolean woven = LambdaOwners.isWoven(new String(classFile, StandardCharsets.ISO_8859_1));
+        owners = woven ? Optional.of(new LambdaOwners(classFile)) : Optional.empty();
     }
 
     /**
@@ -29,8 +36,9 @@ final class ClassDigester extends ClassVisitor {
      * cannot have run either.
      */
     static List<MethodCode> digest(byte[] classFile, boolean ofTests) {
-        ClassDigester digester = new ClassDigester();
+        ClassDigester digester;
         try {
+            digester = new ClassDigester(classFile);
             new ClassReader(classFile).accept(digester, ClassReader.SKIP_FRAMES);
         } catch (RuntimeException e) {
             return List.of();
@@ -85,6 +93,15 @@ final class ClassDigester extends ClassVisitor {
         MethodDigester method =
                 new MethodDigester(new MethodKey(className, name.intern(), descriptor.intern()), access);
         methods.add(method);
-        return method;
+        boolean glue = GeneratedMethods.isAspectGlue(className, name);
+        if (glue || owners.isEmpty()) {
+            return glue ? null : method;
+        }
+        return new MethodVisitor(Opcodes.ASM9, method) {
+            @Override
+            public void visitLineNumber(int line, Label start) {
+                super.visitLineNumber(owners.get().line(name + "." + descriptor, line), start);
+            }
+        };
     }
 }

@@ -68,6 +68,8 @@ public final class CodeDiff {
         // a provider is the data of its own tests, and says nothing about the others in its class
         changes.removeIf(change ->
                 before.inventory().complete() && now.files().providers().contains(change.key()));
+        changes.removeIf(it ->
+                GeneratedMethods.isAspectGlue(it.key().className(), it.key().name()));
         return withoutRedundant(changes);
     }
 
@@ -187,7 +189,7 @@ public final class CodeDiff {
 
     /** Constructors, lambdas and pseudo-methods cannot disappear unless a caller changes too. */
     private static boolean mayBeInherited(SavedMethod saved) {
-        return !saved.name().startsWith("<") && !saved.name().contains("$");
+        return RenamedMethods.isChosen(saved.name());
     }
 
     private static CodeChange changed(SavedMethod before, MethodCode now, MovedMethods moved) {
@@ -243,7 +245,7 @@ public final class CodeDiff {
                 method.key().name().equals(MethodCode.LIBRARY) ? Kind.LIBRARY : Kind.ADDED,
                 method.key(),
                 method.sourceFile(),
-                firstNumber(method.lines().stream()),
+                firstNumber(method.lines().stream().filter(line -> line.number() > 0)),
                 method.ofTests(),
                 !method.calls().isEmpty() && !moved.contains(method),
                 Optional.empty(),

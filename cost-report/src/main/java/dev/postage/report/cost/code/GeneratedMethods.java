@@ -1,6 +1,7 @@
 package dev.postage.report.cost.code;
 
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,9 +30,16 @@ final class GeneratedMethods {
                 .collect(Collectors.toSet());
     }
 
-    /** The body of a lambda is synthetic too, but somebody wrote it. */
+    /** AspectJ's closures and its table of join points, which change whenever a line moves or a method is added. */
+    static boolean isAspectGlue(String className, String method) {
+        return className.contains("$AjcClosure") || method.equals("ajc$preClinit");
+    }
+
+    /** The body of a lambda or of a woven method is synthetic too, but somebody wrote it. */
     private static boolean isSynthetic(ClassNode type, MethodNode method) {
+        String written = SourceNames.unwoven(method.name);
         return ((type.access | method.access) & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_BRIDGE)) != 0
+                && (written.equals(method.name) || type.methods.stream().noneMatch(each -> each.name.equals(written)))
                 && Stream.of("lambda$", "$lambda", "$anonfun$", "$suspendImpl").noneMatch(method.name::contains);
     }
 

@@ -36,7 +36,8 @@ import org.objectweb.asm.tree.MethodNode;
  */
 final class RenamedMethods {
     /** How javac and Kotlin derive the names of lambdas and other helpers from a method's name. */
-    private static final Pattern DERIVED = Pattern.compile("(lambda\\$)?+([^$]*)(.*)", Pattern.DOTALL);
+    private static final Pattern DERIVED =
+            Pattern.compile("(lambda\\$)?+([^$]*?)((?:\\$|_aroundBody).*|\\z)", Pattern.DOTALL);
 
     private final Map<String, List<SavedMethod>> saved;
     private final Map<String, CompiledClass> classes = new TreeMap<>();
@@ -70,7 +71,7 @@ final class RenamedMethods {
 
     /** Whether a person chose this name, rather than a compiler. */
     static boolean isChosen(String name) {
-        return !name.startsWith("<") && !name.contains("$");
+        return !name.startsWith("<") && !name.contains("$") && !name.contains("_aroundBody");
     }
 
     boolean isEmpty() {

@@ -26,7 +26,7 @@ public record SavedMethod(
 
     public SavedMethod {
         // these repeat across a baseline's many thousand methods
-        name = name.intern();
+        name = SourceNames.stable(name).intern(); // older baselines have AspectJ's numbers
         digest = digest.intern();
         lines = lines.intern();
         calls = calls.intern();

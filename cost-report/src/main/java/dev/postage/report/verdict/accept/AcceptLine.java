@@ -1,6 +1,7 @@
 package dev.postage.report.verdict.accept;
 
 import dev.postage.report.cost.size.Complexity;
+import dev.postage.report.runs.SourceNames;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,8 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
 
     /** What a line calls a method, a class or a jar. A lambda goes by its method, and a class has no {@code $} for a shell to expand. */
     public static String nameOf(String className, Optional<String> method) {
-        Optional<String> written = method.map(name -> name.replaceAll("^lambda\\$(.+)\\$\\w+$|\\$lambda[$-].*", "$1"));
+        Optional<String> written = method.map(SourceNames::unwoven)
+                .map(name -> name.replaceAll("^lambda\\$(.+)\\$\\w+$|\\$lambda[$-].*", "$1"));
         return (className + written.map(name -> "#" + name).orElse("")).replace('$', '.');
     }
 
