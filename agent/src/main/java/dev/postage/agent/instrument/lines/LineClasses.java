@@ -4,6 +4,7 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.instrument.plan.Detail;
 import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.agent.library.InlinedLines;
+import dev.postage.agent.library.LambdaOwners;
 import java.util.List;
 import java.util.Set;
 
@@ -34,6 +35,9 @@ public final class LineClasses {
             Class.forName(SourceSite.class.getName());
             Class.forName(LineScanner.class.getName());
             Class.forName(LineDigests.class.getName());
+            for (String nested : List.of("", "$Scan", "$Scan$1")) {
+                Class.forName(LambdaOwners.class.getName() + nested);
+            }
             // this loads the class of its ranges too
             new InlinedLines("", "", "").sourceLine(1);
             Class.forName(LineSplitter.class.getName());
