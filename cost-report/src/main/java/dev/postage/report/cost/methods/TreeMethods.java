@@ -90,7 +90,7 @@ public final class TreeMethods {
     private MethodKey owner(MethodKey frame, boolean isSite) {
         String descriptor = isSite ? SourceSite.removeFrom(frame.descriptor()) : frame.descriptor();
         return Optional.of(frame.className())
-                .filter(any -> frame.name().contains("$"))
+                .filter(any -> frame.name().contains("$") || LambdaOwners.isWoven(frame.name()))
                 .flatMap(type -> lambdas.computeIfAbsent(
                         type, any -> classFiles.apply(type).map(LambdaOwners::new)))
                 .map(owners -> owners.of(frame.name(), descriptor).split("\\.", 2))

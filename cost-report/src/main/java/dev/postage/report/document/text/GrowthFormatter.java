@@ -51,10 +51,12 @@ public final class GrowthFormatter {
         String line = site.line().map(number -> ":" + number).orElse("");
         if (SourceNames.isAnonymous(site.className()) && site.file().isPresent()) {
             String place = site.file().get() + line;
-            return site.method().map(method -> method + "(" + place + ")").orElse("an anonymous class in " + place);
+            return site.method()
+                    .map(method -> SourceNames.unwoven(method) + "(" + place + ")")
+                    .orElse("an anonymous class in " + place);
         }
         return site.className()
-                + site.method().map(method -> "." + method).orElse("")
+                + site.method().map(method -> "." + SourceNames.unwoven(method)).orElse("")
                 + site.file().map(file -> "(" + file + line + ")").orElse("");
     }
 }
