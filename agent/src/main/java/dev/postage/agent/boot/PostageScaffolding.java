@@ -34,7 +34,7 @@ public final class PostageScaffolding {
         }
     }
 
-    /** {@code Class.getDeclaredMethod} begins. An inline mock calls it from inside the user's own class. */
+    /** A reflective look-up of a method begins. An inline mock makes those from inside the user's own class. */
     public static void lookUpBegins() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null && meter.afterMock == meter.instructions) {

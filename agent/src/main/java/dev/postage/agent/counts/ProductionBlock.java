@@ -60,7 +60,7 @@ final class ProductionBlock {
             points.add(block.scaffolding());
         }
         List<ProductionCounts.SetUp> setUps = new ArrayList<>();
-        for (int left = payload.count("set-up methods", 40); left > 0; left--) {
+        for (int left = payload.count("set-up methods", 5); left > 0; left--) {
             setUps.add(block.setUp());
         }
         ProductionCounts counts = new ProductionCounts(points, setUps, InclusiveBlock.costs(payload, block.names));

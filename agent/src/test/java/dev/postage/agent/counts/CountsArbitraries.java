@@ -143,7 +143,37 @@ final class CountsArbitraries {
                         .list()
                         .ofMaxSize(3)
                         .optional()
-                        .map(code::withResources));
+                        .map(code::withResources))
+                .flatMap(code -> production(points, point, metrics)
+                        .optional()
+                        .map(more -> new CodeCounts(
+                                code.classFiles(), code.units(), code.points(), code.resources(), more)));
+    }
+
+    private static Arbitrary<ProductionCounts> production(
+            int points, Arbitrary<CodeCounts.Point> details, int metrics) {
+        Arbitrary<PointCounts.Cost> cost = cost(metrics);
+        Arbitrary<ProductionCounts.Scaffolding> scaffolding = Combinators.combine(
+                        cost, cost, cost, cost, details.map(CodeCounts.Point::uses))
+                .as(ProductionCounts.Scaffolding::new);
+        Arbitrary<PointCounts> counts = Combinators.combine(
+                        text(),
+                        methodName(),
+                        Arbitraries.longs().between(1, 1_000),
+                        Arbitraries.just(0L),
+                        cost,
+                        cost,
+                        cost,
+                        cost)
+                .as(PointCounts::new);
+        return Combinators.combine(
+                        scaffolding.list().ofSize(points),
+                        Combinators.combine(counts, details, scaffolding)
+                                .as(ProductionCounts.SetUp::new)
+                                .list()
+                                .ofMaxSize(2),
+                        details.map(CodeCounts.Point::inclusive))
+                .as(ProductionCounts::new);
     }
 
     private static Arbitrary<PointCounts> point(int metrics) {

@@ -220,7 +220,7 @@ public record SavedSuite(
         return suite.withTests(suite.tests().stream()
                 .filter(test -> format.judgesMainCode() || !test.isSetUp())
                 .map(test -> includesScaffolding(test) ? test.withScaffolding() : test)
-                .map(test -> hasOwnThreadOnly(test) ? test.onOwnThread() : test)
+                .map(test -> hasOwnThreadOnly(test) ? test.ownThread().orElse(test) : test)
                 .toList());
     }
 

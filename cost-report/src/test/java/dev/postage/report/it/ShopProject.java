@@ -71,6 +71,23 @@ record ShopProject(Path folder) {
         }
     }
 
+    /** Adds libraries to the Maven build, each as {@code GROUP:ARTIFACT:VERSION}. */
+    void dependOn(String... libraries) throws IOException {
+        for (String library : libraries) {
+            addToPom(
+                    "</dependencies>",
+                    library.replaceFirst(
+                            "(.*):(.*):(.*)",
+                            "<dependency><groupId>$1</groupId><artifactId>$2</artifactId>"
+                                    + "<version>$3</version></dependency>"));
+        }
+    }
+
+    /** Inserts XML before a closing tag of the POM. */
+    void addToPom(String tag, String xml) throws IOException {
+        write("pom.xml", Files.readString(folder.resolve("shop/pom.xml")).replace(tag, xml + tag));
+    }
+
     /** Writes the module's main code, which allocates this many arrays. */
     void till(String module, int items) throws IOException {
         write(module + "/src/main/java/" + module + "/Till.java", """

@@ -53,7 +53,7 @@ public final class MethodCallbacks {
                 && !plan.objectsOnly()
                 && OneTimeMethods.contains(context.className(), name, descriptor);
         this.looksUpMethod = context.buffered()
-                && name.equals("getDeclaredMethod")
+                && (name.equals("getMethod") || name.equals("getDeclaredMethod"))
                 && context.className().equals("java/lang/Class");
         this.inside = context.countsInside(access, name, descriptor, plan.facts());
         this.task = TaskCalls.isTask(access, name, descriptor);

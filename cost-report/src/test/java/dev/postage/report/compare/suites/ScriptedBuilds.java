@@ -6,6 +6,7 @@ import dev.postage.agent.counts.Coverage;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
@@ -89,7 +91,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                 .collect(Collectors.toSet());
         MethodComparison methods = new MethodComparison(moved.followed().code().editsIn(now.classes()));
         Findings findings = new Findings(this, List.of());
-        methods.add(new SuiteComparison(
+        new SuiteComparison(
                         "base",
                         moved.followed(),
                         now,
@@ -98,7 +100,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         unchanged,
                         Stream.ofNullable(script.get("limit")).toList(),
                         options.contains("strict"))
-                .addTo(findings, counter(BASE), counter(NOW)));
+                .addTo(findings, counter(BASE), counter(NOW))
+                .forEach(methods::add);
         findings.finish(
                 "tests",
                 new Upgrade(
@@ -233,11 +236,14 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         List<CodeCounts.Point> details = counted.stream()
                 .map(test -> test.details(codeOf(commit), unit -> units.computeIfAbsent(unit, any -> units.size())))
                 .toList();
+        ProductionCounts production =
+                production(commit, counted, unit -> units.computeIfAbsent(unit, any -> units.size()));
         CodeCounts code = new CodeCounts(
                 loaded(commit, counted),
                 List.copyOf(units.keySet()),
                 details,
-                Optional.of(codeOf(commit).resources()));
+                Optional.of(codeOf(commit).resources()),
+                Optional.of(production));
         Map<MethodName, Long> totals = script.containsKey("outside") ? totals(code) : Map.of();
         Path counts = Files.createTempDirectory(folder, "counts");
         CountsWriter.write(
@@ -258,6 +264,20 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         Optional.of(code)),
                 counts.resolve("1.counts"));
         return counts;
+    }
+
+    private ProductionCounts production(Commit commit, List<ScriptedTest> tests, ToIntFunction<CodeCounts.Unit> index) {
+        return new ProductionCounts(
+                tests.stream().map(ScriptedTest::scaffolding).toList(),
+                tests.stream()
+                        .flatMap(test -> test.part("set-up"))
+                        .map(part -> new ProductionCounts.SetUp(
+                                part.counts("prepares"), part.details(codeOf(commit), index), part.scaffolding()))
+                        .toList(),
+                tests.stream()
+                        .flatMap(test -> test.part("thread"))
+                        .flatMap(part -> part.details(codeOf(commit), index).inclusive().stream())
+                        .toList());
     }
 
     private Map<MethodName, Long> totals(CodeCounts code) {

@@ -6,6 +6,7 @@ import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
+import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuildResult.Status;
@@ -34,6 +35,9 @@ import java.util.stream.Stream;
  *   <li>{@code once=N}: further one-time work; {@code runs=N}: how often it runs; {@code peak=N}: its costliest run
  *   <li>{@code edited}; {@code recompiled}, with the same source; {@code nested}, in the class {@code A$Inner}
  *   <li>{@code fails}, {@code hangs}, {@code skipped}, {@code retried}, {@code lost}: how it ends
+ *   <li>{@code mocks=N}: further instructions in scaffolding
+ *   <li>{@code incidental=N}, {@code turns=N}, {@code mock.calls=N}: those events of each of its methods and calls
+ *   <li>{@code set-up:WORD}, {@code thread:WORD}: the same words for its set-up, and for a thread that it feeds
  * </ul>
  */
 record ScriptedTest(String name, Map<String, Long> words) {
@@ -56,6 +60,27 @@ record ScriptedTest(String name, Map<String, Long> words) {
             words.put(parts[0], parts.length > 1 ? Long.parseLong(parts[1].replace("k", "000")) : 0);
         }
         return new ScriptedTest(words.keySet().iterator().next(), words);
+    }
+
+    /** Its words with this prefix, if it has any. */
+    Stream<ScriptedTest> part(String prefix) {
+        Map<String, Long> own = new LinkedHashMap<>();
+        words.keySet().stream()
+                .filter(word -> word.startsWith(prefix + ":"))
+                .forEach(word -> own.put(word.substring(prefix.length() + 1), words.get(word)));
+        return own.isEmpty() ? Stream.empty() : Stream.of(new ScriptedTest(name, own));
+    }
+
+    ProductionCounts.Scaffolding scaffolding() {
+        Map<String, Long> rest = new LinkedHashMap<>(words);
+        rest.remove("mocks");
+        PointCounts without = new ScriptedTest(name, rest).counts();
+        return new ProductionCounts.Scaffolding(
+                new Cost(number("mocks"), 0, 0),
+                new Cost((runs() - 1) * number("mocks"), 0, 0),
+                without.lowest(),
+                without.highest(),
+                List.of());
     }
 
     boolean is(String word) {
@@ -91,14 +116,19 @@ record ScriptedTest(String name, Map<String, Long> words) {
     }
 
     PointCounts counts() {
+        return counts("runs");
+    }
+
+    PointCounts counts(String method) {
+        long instructions = number(name) + number("mocks");
         LongFunction<Cost> times =
-                runs -> new Cost(runs * number(name), runs * number("objects"), runs * number("bytes"));
-        Cost first = new Cost(number(name) + number("once"), number("objects"), number("bytes"));
+                runs -> new Cost(runs * instructions, runs * number("objects"), runs * number("bytes"));
+        Cost first = new Cost(instructions + number("once"), number("objects"), number("bytes"));
         Cost later = times.apply(Math.min(1, runs() - 1));
         long thrown = is("fails") || is("hangs") || is("retried") ? 1 : 0;
         return new PointCounts(
                 className(),
-                new MethodName(className(), "runs", "()V"),
+                new MethodName(className(), method, "()V"),
                 runs(),
                 thrown,
                 first,
@@ -148,6 +178,14 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 runs() * calls,
                 runs() * number(call.group()),
                 allocatingRuns * number("objects"),
-                Map.of(InclusiveCost.ARRAY_BYTES, allocatingRuns * number("bytes")));
+                Map.of(
+                        InclusiveCost.ARRAY_BYTES,
+                        allocatingRuns * number("bytes"),
+                        InclusiveCost.INCIDENTAL,
+                        runs() * number("incidental"),
+                        InclusiveCost.TURNS,
+                        number("turns"),
+                        InclusiveCost.MOCK_CALLS,
+                        number("mock.calls")));
     }
 }

@@ -16,6 +16,7 @@ import dev.postage.report.document.text.Numbers;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
