@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.repeats.RepeatWatcher;
 import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
@@ -114,7 +115,8 @@ final class AgentInstaller {
                 PostageMethodCosts.enable(options.byLine());
             }
         }
-        AllocatedBytes allocated = new AllocatedBytes();
+        if (PostageMethodCosts.on ? options.byLine() || !options.methods().orElseThrow().isEmpty() : !options.lines().isEmpty() && !options.requestThreads()) { RepeatWatcher.install(); }
+AllocatedBytes allocated = new AllocatedBytes();
         OversizedMethods oversized = new OversizedMethods();
         List<Probe> probes = new ArrayList<>(Probes.all());
         probes.add(oversized);

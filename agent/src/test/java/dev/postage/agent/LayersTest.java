@@ -50,8 +50,7 @@ class LayersTest {
             ".library..",
             ".options",
             ".probe",
-            ".probe.sql",
-            ".runtime",
+            ".probe.sql", ".repeats", ".runtime",
             ".sites",
             ".startup");
 
@@ -81,7 +80,7 @@ class LayersTest {
                     Stream.concat(PROBES.stream(), Stream.of(".counts")).toList()),
             entry(".probe.threads", PROBES),
             entry(".probe.vm", PROBES),
-            entry(".runtime", WIRING),
+            entry(".repeats", List.of(JDK, UNSAFE, ASM, ".boot", ".counts")), entry(".runtime", WIRING),
             entry(".sites", List.of(JDK)),
             entry(".startup", WIRING));
 

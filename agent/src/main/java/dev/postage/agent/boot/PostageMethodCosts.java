@@ -62,6 +62,7 @@ public final class PostageMethodCosts {
                 }
             } else if (column > 0) {
                 meter.event(column, amount);
+ if (column == PostageMethodMeter.FILE_WRITES || column == PostageMethodMeter.SOCKET_WRITES || column == PostageMethodMeter.HTTP_CALLS) { PostageRepeats.changes(PostageRepeats.EFFECT); }
             }
         }
     }
@@ -164,7 +165,7 @@ public final class PostageMethodCosts {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         while (meter != null && meter.topHas(PostageMethodMeter.IN_SUPER_CALL)) {
             meter.pop(true);
-            PostageScaffolding.follow(PostageThreads.current());
+            PostageScaffolding.follow(PostageThreads.current()); if (meter.mainFrames == 0) { PostageRepeats.endMessage(PostageThreads.current()); }
         }
     }
 
@@ -208,7 +209,7 @@ public final class PostageMethodCosts {
     public static void turnBegins() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null && meter.ofSlice) {
-            meter.message++;
+            meter.message++; PostageRepeats.endMessage(PostageThreads.current());
             meter.addRare(PostageMethodMeter.TURNS, 1);
         }
     }

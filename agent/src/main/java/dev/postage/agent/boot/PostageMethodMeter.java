@@ -26,6 +26,8 @@ public final class PostageMethodMeter {
     /** The first of the events that only the innermost row is charged for. A pattern is an object too. */
     public static final int PATTERNS = 6;
 
+static final int FILE_WRITES = 7; static final int SOCKET_WRITES = 11;
+
     /** The instructions of the regular expression compiler, which are among the {@link #INSTRUCTIONS} too. */
     public static final int COMPILING = 13;
 
@@ -37,6 +39,8 @@ public final class PostageMethodMeter {
 
     /** The first of the events that all rows on the stack are charged for. */
     public static final int STATEMENTS = 16;
+
+static final int HTTP_CALLS = 17;
 
     /** The size of the arrays and other objects that are measured as they are allocated. */
     public static final int ARRAY_BYTES = 22;

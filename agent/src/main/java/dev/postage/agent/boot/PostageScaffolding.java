@@ -17,7 +17,7 @@ public final class PostageScaffolding {
     public static void begins(int classNumber, int number) {
         PostageThread state = PostageThreads.current();
         if (state.methodMeter != null) {
-            state.methodMeter.enter(classNumber, number, "", PostageMethodMeter.CALLS, FRAME);
+            state.methodMeter.enter(classNumber, number, "", PostageMethodMeter.CALLS, FRAME); PostageRepeats.changes(PostageRepeats.EFFECT);
             follow(state);
         }
     }
@@ -60,7 +60,8 @@ public final class PostageScaffolding {
     public static void callsLibrary() {
         PostageThread state = PostageThreads.current();
         if (state.methodMeter != null) {
-            setScaffolding(state, state.setUp != null && state.methodMeter.mainFrames == 0);
+            PostageRepeats.changes(PostageRepeats.BARRIER);
+setScaffolding(state, state.setUp != null && state.methodMeter.mainFrames == 0);
         }
     }
 

@@ -147,7 +147,7 @@ final class PostageSqlCalls {
             int item = itemOf(statement, sql, operation);
             if (item != PostageStatement.EMPTY_BATCH) {
                 PostageItems.increment(counts, slot, item);
-                PostageMethodCosts.executesStatement();
+                PostageMethodCosts.executesStatement(); PostageRepeats.executes(statement, sql);
                 countedItem = item;
             }
         }

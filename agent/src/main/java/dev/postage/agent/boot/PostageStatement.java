@@ -16,7 +16,10 @@ final class PostageStatement {
     /** The {@linkplain PostageSqlCalls depth} of the call that creates the statement. */
     int depth;
 
-    private final int item;
+    /** The digests of a prepared query's text and parameters, if repeated work is looked for; otherwise null. */
+long[] query;
+
+private final int item;
 
     /** The text with its literals. It is only kept while the statement is being created. */
     private String sql;
@@ -32,7 +35,8 @@ final class PostageStatement {
     static PostageStatement of(String sql) {
         PostageThread state = PostageThreads.mute();
         try {
-            return new PostageStatement(sql == null ? NO_TEXT : PostageThreads.hooks.statementNumber(sql));
+            PostageStatement statement = new PostageStatement(sql == null ? NO_TEXT : PostageThreads.hooks.statementNumber(sql));
+ statement.query = sql == null || PostageRepeats.first == null ? null : PostageRepeats.first.query(sql); return statement;
         } finally {
             PostageThreads.unmute(state);
         }

@@ -41,7 +41,7 @@ public final class PostageTypes {
     /**
      * Hashes the class pointer, which is at offset 8, or in the top 22 bits of a compact header.
      */
-    static int hash(Object made) {
+    public static int hash(Object made) {
         int place = UNSAFE.getInt(made, PostageLayout.classOffset) >>> (PostageLayout.classOffset == 4 ? 10 : 0);
         int hash = place * MIX;
         return hash ^ hash >>> 15;

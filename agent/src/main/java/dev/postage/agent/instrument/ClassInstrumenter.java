@@ -1,5 +1,7 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.library.CallEffects;
+import dev.postage.agent.instrument.metric.RepeatEmitter;
 import dev.postage.agent.instrument.classfile.ClassFileHeader;
 import dev.postage.agent.instrument.classfile.Descriptors;
 import dev.postage.agent.instrument.classfile.InstrumentationException;
@@ -79,7 +81,7 @@ public final class ClassInstrumenter {
                 InstrumentedClass.Gap.class,
                 CoroutineCalls.class,
                 MutingMethodVisitor.class,
-                BenchmarkStubVisitor.class,
+                BenchmarkStubVisitor.class, RepeatEmitter.class, CallEffects.class,
                 TypePath.class,
                 TypeReference.class,
                 ConstantDynamic.class,

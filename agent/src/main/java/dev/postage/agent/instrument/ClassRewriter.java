@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument;
 
+import dev.postage.agent.instrument.metric.RepeatEmitter;
 import dev.postage.agent.instrument.clock.ClockMethodVisitor;
 import dev.postage.agent.instrument.lines.LineDigests;
 import dev.postage.agent.instrument.lines.LineScanner;
@@ -33,6 +34,7 @@ final class ClassRewriter extends ClassVisitor {
     private final SizeFallback fallback;
     private final boolean timed;
     private int bodies;
+ private final RepeatEmitter.Numbers watched = new RepeatEmitter.Numbers();
 
     ClassRewriter(
             ClassVisitor next,
@@ -90,7 +92,8 @@ final class ClassRewriter extends ClassVisitor {
                 plan.callbacks().meterIn(meters.get(), plan.constructor() && declaresTests());
             }
             MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
-            return MainLocalsVisitor.around(
+            probes = withRepeats(probes, plan);
+return MainLocalsVisitor.around(
                     byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan), written, plan);
         }
         if (body == Intrinsics.Body.MUTED) {
@@ -103,6 +106,18 @@ final class ClassRewriter extends ClassVisitor {
                         ClassMetrics.NONE,
                         new MetricEmitter[0])
                 : next;
+    }
+
+    /** A call must be watched before any probe reports what it does. */
+    private MetricEmitter[] withRepeats(MetricEmitter[] probes, MethodPlan plan) {
+        boolean ownCode = meters.isPresent() ? meters.get().isMainCode() : lines.isPresent();
+        if (!ownCode || plan.direct() || plan.name().equals("<clinit>") || !fallback.splits(plan.name(), plan.descriptor())) {
+            return probes;
+        }
+        MetricEmitter[] all = new MetricEmitter[probes.length + 1];
+        all[0] = new RepeatEmitter(plan, watched, lines.isPresent());
+        System.arraycopy(probes, 0, all, 1, probes.length);
+        return all;
     }
 
     private boolean declaresTests() {

@@ -1,5 +1,7 @@
 package dev.postage.agent.runtime;
 
+import dev.postage.agent.repeats.FieldLayouts;
+import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageThread;
@@ -236,7 +238,8 @@ public final class CountingTransformer implements ClassFileTransformer {
             if (source == Source.STARTUP && startupWriter.isPresent()) {
                 startupWriter.get().add(className, classFile, instrumented);
             }
-            oversized.add(name, instrumented);
+            if (PostageRepeats.first != null && loader.isPresent() && source != Source.HIDDEN) { FieldLayouts.add(name, classFile); }
+oversized.add(name, instrumented);
             libraries.inspect(className, classFile);
             int number = registry.add(instrumented.sites(), loader);
             if (domain != null && origins.isPresent()) {

@@ -93,7 +93,7 @@ public final class BootClasses {
         lazy("PostageLayout"),
         early("PostageMethodMeter"),
         early("PostageMethodCosts"),
-        early("PostageScaffolding"),
+        early("PostageScaffolding"), early("PostageRepeats"),
         early("PostageCounters"),
         early("PostageAllocations"),
         early("PostageNatives"),

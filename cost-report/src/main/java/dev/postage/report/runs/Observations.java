@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.UncountedCode;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +67,7 @@ public final class Observations {
             LIBRARY_WARNINGS,
             AWAITED_ANSWERS,
             UncountedCode.IN_BACKGROUND,
-            UncountedCode.PASSES);
+            UncountedCode.PASSES, RepeatedCall.ENTRY);
 
     private Observations() {}
 

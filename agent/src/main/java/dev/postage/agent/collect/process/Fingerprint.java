@@ -1,5 +1,7 @@
 package dev.postage.agent.collect.process;
 
+import dev.postage.agent.boot.PostageRepeats;
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.boot.PostageInvocations;
 import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.boot.PostageTasks;
@@ -70,7 +72,8 @@ public final class Fingerprint {
         if (!libraries.warnings().isEmpty()) {
             entries.put("program.libraryWarnings", String.join(" ", libraries.warnings()));
         }
-        execution.describe(entries);
+        if (PostageRepeats.first != null) { entries.put(RepeatedCall.ENTRY, PostageRepeats.first.findings()); }
+execution.describe(entries);
         arguments(entries);
         return entries;
     }

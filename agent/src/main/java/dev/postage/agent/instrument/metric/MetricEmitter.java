@@ -37,6 +37,12 @@ public interface MetricEmitter {
         code.skipsInstructions = true;
     }
 
+    /** Emits code that runs after an instruction on a field. */
+    default void afterField(MetricCode code, int opcode, String descriptor) {}
+
+    /** Reports that the latest instruction has pushed {@code this}. */
+    default void afterThis() {}
+
     /** Emits code that runs when the method returns or throws. The method's local variables may be gone by then. */
     default void onExit(MetricCode code, boolean thrown) {}
 

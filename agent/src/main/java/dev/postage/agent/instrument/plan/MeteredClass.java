@@ -42,7 +42,7 @@ public final class MeteredClass {
                 owner[0].equals(plan.name()) ? "begins" : "lambdaBegins"));
     }
 
-    private boolean isMainCode() {
+    public boolean isMainCode() {
         return detail == Detail.METHODS || detail == Detail.CALLS;
     }
 

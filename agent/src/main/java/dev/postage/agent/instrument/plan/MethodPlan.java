@@ -1,5 +1,7 @@
 package dev.postage.agent.instrument.plan;
 
+import java.util.Optional;
+import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.instrument.classfile.SuperCallDetector;
 import dev.postage.agent.instrument.clock.ClockCalls;
 import dev.postage.agent.instrument.scan.MethodFacts;
@@ -13,7 +15,10 @@ public final class MethodPlan {
     /** How many locals are added at most. */
     public static final int MOST_INSERTED = 2;
 
-    private final ClassContext context;
+    /** The part of a source line that is being rewritten, if the method is split by line. */
+public Optional<SourceSite> site = Optional.empty();
+
+private final ClassContext context;
     private final MethodFacts facts;
     private final int access;
     private final String name;

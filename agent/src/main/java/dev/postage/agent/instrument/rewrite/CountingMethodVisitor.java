@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument.rewrite;
 
+import java.util.Optional;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.instrument.classfile.ArrayTypes;
 import dev.postage.agent.instrument.classfile.OffsetReader;
@@ -81,7 +82,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
     }
 
     /** Counts the code from here on as a site within a source line. Without call paths, only calls are sites. */
-    public void continueAt(SourceSite site) {
+    public void continueAt(SourceSite site) { plan.site = Optional.of(site);
         if (plan.byPath()) {
             paths.move(site.appendTo(plan.descriptor()), count);
         } else {
@@ -90,7 +91,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
     }
 
     /** Counts the code from here on as that of the whole method. */
-    public void continueAsWhole() {
+    public void continueAsWhole() { plan.site = Optional.empty();
         if (plan.byPath()) {
             paths.move(plan.descriptor(), count);
         }
@@ -197,7 +198,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
             settle();
         }
         mv.visitVarInsn(opcode, variable);
-        afterThis = opcode == Opcodes.ALOAD && plan.isThis(variable);
+        afterThis = opcode == Opcodes.ALOAD && plan.isThis(variable); if (afterThis) { metrics.afterThis(); }
     }
 
     @Override
@@ -244,7 +245,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
         } else {
             countAndSettle(1);
         }
-        mv.visitFieldInsn(opcode, owner, name, descriptor);
+        mv.visitFieldInsn(opcode, owner, name, descriptor); metrics.afterField(opcode, descriptor);
         if (opcode == Opcodes.PUTFIELD && name.equals("tid")) {
             CounterCalls.introduceThread(mv, plan);
         }

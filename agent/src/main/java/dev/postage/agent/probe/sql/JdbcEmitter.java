@@ -1,5 +1,7 @@
 package dev.postage.agent.probe.sql;
 
+import dev.postage.agent.library.request.Call;
+import dev.postage.agent.instrument.metric.RepeatEmitter;
 import dev.postage.agent.boot.PostageSql;
 import dev.postage.agent.instrument.metric.MetricCode;
 import dev.postage.agent.instrument.metric.MetricEmitter;
@@ -52,6 +54,8 @@ final class JdbcEmitter implements MetricEmitter {
 
     @Override
     public void beforeCall(MetricCode code, Call call) {
+ if (JdbcMethods.isJdbcInterface(call.owner()) && call.name().startsWith("set") && call.descriptor().startsWith("(I") && !call.descriptor().startsWith("(I)")) {
+   RepeatEmitter.parameter(code, call); }
         int operation = called(call);
         if (operation != JdbcMethods.NONE) {
             code.saveOperands(call);

@@ -1,0 +1,53 @@
+package dev.postage.agent.library;
+
+/** Tells by their names what calls may do besides returning a result. Owners are internal names. Thread-safe. */
+public final class CallEffects {
+    private static final String WRITING = " add put set remove clear offer poll push pop next append write merge compute"
+            + " increment decrement getAnd compareAnd register save persist update delete insert record mark reset ";
+
+    private static final String SENDING = " send publish submit execute schedule start signal notify release unpark ";
+    private static final String FILE_CHANGES = " create delete mkdir mkdirs move copy rename write set ";
+    private static final String CLOCKS = " now currentTimeMillis nanoTime random instant millis ";
+    private static final String PLUMBING = " get put add size length charAt isEmpty iterator valueOf getClass ordinal ";
+
+    private CallEffects() {}
+
+    /** Whether it may change its receiver or its arguments. */
+    public static boolean mayWrite(String owner, String name) {
+        return startsWithAny(name, WRITING) && !isBuilderOrIterator(owner);
+    }
+
+    /** Whether it may change or depend on something that cannot be reached from its operands. */
+    public static boolean hasHiddenEffect(String owner, String name, boolean isStatic) {
+        if (owner.equals("java/io/File") || owner.equals("java/nio/file/Files")) {
+            return startsWithAny(name, FILE_CHANGES);
+        }
+        return owner.contains("ThreadLocal") || owner.endsWith("/Unsafe") || owner.endsWith("Handle")
+                || (owner.equals("java/util/Date") && name.equals("<init>"))
+                || (owner.equals("java/util/Calendar") && isStatic)
+                || CLOCKS.contains(" " + name + " ")
+                || (startsWithAny(name, SENDING) && !owner.startsWith("java/util/regex/"))
+                || (isStatic && startsWithAny(name, " set put remove clear register "));
+    }
+
+    /** Whether it is too cheap to watch. */
+    public static boolean isPlumbing(String owner, String name) {
+        return isBuilderOrIterator(owner) || owner.equals("java/lang/Math") || owner.equals("java/lang/Character")
+                || owner.equals("kotlin/jvm/internal/Intrinsics")
+                || (owner.startsWith("java/") && (name.endsWith("Value") || PLUMBING.contains(" " + name + " ")));
+    }
+
+    private static boolean isBuilderOrIterator(String owner) {
+        return owner.equals("java/lang/StringBuilder") || owner.equals("java/util/Iterator");
+    }
+
+    /** Only whole words of the name count, so that {@code startsWith} is no {@code start}. */
+    private static boolean startsWithAny(String name, String words) {
+        for (int end = 1; end <= name.length(); end++) {
+            if ((end == name.length() || name.charAt(end) < 'a') && words.contains(" " + name.substring(0, end) + " ")) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,250 @@
+package dev.postage.agent.repeats;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import dev.postage.agent.boot.PostageMethodCosts;
+import dev.postage.agent.boot.PostageRepeats;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import java.util.Locale;
+
+/**
+ * Chooses the messages of one thread that are watched, and mutes the thread while they are examined. A message is an
+ * outermost call of the user's code. In a program, the method must have run a few times, so that it is no main loop.
+ */
+public final class RepeatWatcher extends PostageRepeats {
+    private static final int CALLS_OF_A_LOOP = 3;
+
+    /** The first messages of each method are all watched, and then eight each time that their number doubles. */
+    private static final int FIRST_MESSAGES = 24;
+
+    /** How many reads of static fields a watched message may make. */
+    private static final int MOST_READS = 20_000;
+
+    /** The outermost method of the current message, or null; and how often it is on the stack. */
+    private WatchedSite root;
+
+    private int rootDepth;
+    private int depth;
+    private int reads;
+
+    /** Null unless the watcher is active. */
+    private WatchedMessage message;
+
+    private RepeatWatcher() {}
+
+    /** To be called before any class is instrumented. Initialising classes later would use up identity hash codes. */
+    public static void install() throws ClassNotFoundException {
+        for (Class<?> type : List.of(WatchedSite.class, WatchedSite.Tally.class, WatchedCall.class, WatchedMessage.class,
+                WatchedMessage.Query.class, WatchedMessage.Shared.class, FieldLayouts.Fields.class)) {
+            Class.forName(type.getName());
+        }
+        var unused = new StateDigest().of(new ArrayList<>(List.of("")));
+        first = new RepeatWatcher();
+    }
+
+    @Override
+    protected PostageRepeats forThread() {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            return new RepeatWatcher();
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    @Override
+    protected boolean methodBegins(int classNumber, int number) {
+        depth++;
+        if (root != null) {
+            rootDepth += WatchedSite.find(classNumber, number) == root ? 1 : 0;
+            if (active) {
+                message.methods++;
+            }
+            return false;
+        }
+        WatchedSite method = WatchedSite.of(classNumber, number, "", 0);
+        long count = ++method.calls - (PostageMethodCosts.on ? 0 : CALLS_OF_A_LOOP);
+        root = count > 0 ? method : null;
+        rootDepth = 1;
+        if (root != null && (count <= FIRST_MESSAGES || 16 * (count & -count) > count)) {
+            PostageThread muted = PostageThreads.mute();
+            try {
+                message = new WatchedMessage();
+                reads = 0;
+                active = true;
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+        return active;
+    }
+
+    @Override
+    protected void methodEnds(int classNumber, int number) {
+        if (root != null && WatchedSite.find(classNumber, number) == root && --rootDepth == 0) {
+            messageEnds();
+        } else if (active) {
+            dropThrownCalls();
+        }
+        depth--;
+    }
+
+    private void dropThrownCalls() {
+        while (message.open != null && message.open.depth >= depth) {
+            message.open = message.open.caller;
+        }
+    }
+
+    @Override
+    protected void messageEnds() {
+        root = null;
+        stopWatching();
+    }
+
+    private void stopWatching() {
+        if (active) {
+            active = false;
+            PostageThread muted = PostageThreads.mute();
+            try {
+                message.close();
+            } finally {
+                message = null;
+                PostageThreads.unmute(muted);
+            }
+        }
+    }
+
+    @Override
+    protected boolean callBegins(int classNumber, int number, String name, int traits) {
+        dropThrownCalls();
+        WatchedSite site = WatchedSite.of(classNumber, number, name, traits);
+        if (site.isCheap() || message.isFull()) {
+            return false;
+        }
+        PostageThread muted = PostageThreads.mute();
+        try {
+            message.open = new WatchedCall(site, message.open, depth);
+            return true;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    @Override
+    protected PostageRepeats add(Object operand, long number) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            WatchedCall call = message.open;
+            if (call == null) {
+                message.input = StateDigest.mix(message.input, digest(operand, number));
+            } else {
+                call.operands = Arrays.copyOf(call.operands, call.operands.length + 1);
+                call.operands[call.operands.length - 1] = operand;
+                call.numbers = StateDigest.mix(call.numbers, number);
+            }
+            return this;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    @Override
+    protected void operandsEnd() {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            if (message.open != null) {
+                message.open.cost = -instructions();
+                message.begin();
+            }
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    @Override
+    protected void callEnds(int classNumber, int number, Object result, long resultNumber) {
+        WatchedCall call = message.open;
+        if (call != null && call.depth == depth && call.site == WatchedSite.find(classNumber, number)) {
+            PostageThread muted = PostageThreads.mute();
+            try {
+                call.cost += instructions();
+                message.end(result, resultNumber);
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+    }
+
+    @Override
+    protected void shares(Object value) {
+        if (++reads > MOST_READS) {
+            stopWatching();
+        } else if (message.open != null && !(value instanceof String)) {
+            PostageThread muted = PostageThreads.mute();
+            try {
+                message.share(value);
+            } finally {
+                PostageThreads.unmute(muted);
+            }
+        }
+    }
+
+    @Override
+    protected void change(int kind) {
+        message.writes++;
+        message.effects += kind == WRITE ? 0 : 1;
+        if (kind == BARRIER) {
+            statement(null);
+        }
+    }
+
+    @Override
+    protected long digest(Object value, long number) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            return StateDigest.mix(message.digest.of(value), number) | 1;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    @Override
+    protected long[] query(String sql) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            String text = sql.trim().toLowerCase(Locale.ROOT);
+            for (String word : List.of(" for ", "nextval", "_lock(", "rand(", "random(", "uuid(", " into ", "_id(")) {
+                text = text.contains(word) ? "" : text;
+            }
+            long[] digests = new long[1 + text.length() - text.replace("?", "").length()];
+            for (int i = 0; i < sql.length(); i++) {
+                digests[0] = StateDigest.mix(digests[0], sql.charAt(i));
+            }
+            return text.startsWith("select") && text.contains("from") ? digests : null;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    @Override
+    protected void statement(long[] query) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            message.effects++;
+            if (query == null) {
+                message.forget();
+            } else if (message.open != null && !message.isFull()) {
+                message.query(query);
+            }
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    @Override
+    public String findings() {
+        return WatchedSite.findings();
+    }
+}

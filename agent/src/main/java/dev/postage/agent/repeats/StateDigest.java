@@ -1,0 +1,125 @@
+package dev.postage.agent.repeats;
+
+import dev.postage.agent.boot.PostageLayout;
+import jdk.internal.misc.Unsafe;
+import java.lang.reflect.Array;
+
+/**
+ * Digests what can be reached from some objects, the nearest first. It reads their fields directly, so no code of
+ * theirs runs, and none gets a hash code. Not thread-safe; callers must be muted.
+ */
+final class StateDigest {
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final long STRING_BYTES = UNSAFE.objectFieldOffset(String.class, "value");
+    private static final int MOST_OBJECTS = 256;
+    private static final int MOST_ELEMENTS = 4_096;
+
+    /** Grows whenever a digest has to leave something out. */
+    int omissions;
+
+    /** A measure of all the work that it has done. */
+    long steps;
+
+    private final Object[] queue = new Object[MOST_OBJECTS];
+    private int size;
+    private long hash;
+
+    static long mix(long hash, long value) {
+        long mixed = (hash + value + 1) * 0x9E3779B97F4A7C15L;
+        return mixed ^ mixed >>> 29;
+    }
+
+    /** The object may be null. */
+    long of(Object root) {
+        hash = 0;
+        try {
+            reference(root);
+            for (int next = 0; next < size; next++) {
+                contents(queue[next]);
+            }
+        } finally {
+            while (size > 0) {
+                queue[--size] = null;
+            }
+        }
+        return hash;
+    }
+
+    private void add(long value) {
+        hash = mix(hash, value);
+        steps++;
+    }
+
+    private void reference(Object object) {
+        if (object == null) {
+            add(-1);
+        } else if (object instanceof String) {
+            primitives(UNSAFE.getReference(object, STRING_BYTES));
+        } else {
+            int index = 0;
+            while (index < size && queue[index] != object) {
+                index++;
+            }
+            steps += index / 8;
+            add(index);
+            if (index == MOST_OBJECTS) {
+                omissions++;
+            } else if (index == size) {
+                queue[size++] = object;
+            }
+        }
+    }
+
+    private void contents(Object object) {
+        if (object instanceof Object[] elements) {
+            for (int i = 0, end = limited(elements.length); i < end; i++) {
+                reference(elements[i]);
+            }
+        } else if (object instanceof Class<?> type) {
+            add(FieldLayouts.nameOf(type).hashCode());
+        } else if (object.getClass().isArray()) {
+            primitives(object);
+        } else {
+            FieldLayouts.Layout layout = FieldLayouts.of(object);
+            add(layout.name());
+            omissions += layout.fields() == null ? 1 : 0;
+            for (int i = 0; layout.fields() != null && i < layout.fields().length; i++) {
+                field(object, layout.fields()[i] >> FieldLayouts.TYPE_BITS, (byte) layout.fields()[i]);
+            }
+        }
+    }
+
+    private void field(Object object, long offset, byte type) {
+        switch (type) {
+            case 'L', '[' -> reference(UNSAFE.getReference(object, offset));
+            case 'J', 'D' -> add(UNSAFE.getLong(object, offset));
+            case 'I', 'F' -> add(UNSAFE.getInt(object, offset));
+            case 'S', 'C' -> add(UNSAFE.getShort(object, offset));
+            default -> add(UNSAFE.getByte(object, offset));
+        }
+    }
+
+    /** The numbers are the type codes of {@code newarray} with the same size. */
+    private void primitives(Object array) {
+        int type = array instanceof byte[] || array instanceof boolean[] ? 8
+                : array instanceof char[] || array instanceof short[] ? 9
+                : array instanceof int[] || array instanceof float[] ? 10 : 11;
+        long offset = PostageLayout.arrayBase[type];
+        long end = offset + ((long) limited(Array.getLength(array)) << PostageLayout.arrayShift[type]);
+        for (; offset + Integer.BYTES <= end; offset += Integer.BYTES) {
+            add(UNSAFE.getInt(array, offset));
+        }
+        for (; offset < end; offset++) {
+            add(UNSAFE.getByte(array, offset));
+        }
+    }
+
+    private int limited(int length) {
+        add(length);
+        if (length <= MOST_ELEMENTS) {
+            return length;
+        }
+        omissions++;
+        return MOST_ELEMENTS;
+    }
+}

@@ -1,0 +1,167 @@
+package dev.postage.agent.repeats;
+
+import java.util.Arrays;
+import dev.postage.agent.boot.PostageThread;
+import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.counts.RepeatedCall;
+/** What has been seen of one call in the code, or how often a method began a message. Races only lose a sample. */
+final class WatchedSite {
+    /** A call below this many instructions is not worth passing a result around. */
+    private static final int CHEAP = 150;
+
+    private static final int CALLS_UNTIL_CHEAP = 16;
+    private static final int MOST_STEPS = 500_000;
+
+    /** By class number and number within the class. */
+    private static volatile WatchedSite[][] all = {};
+
+    final String name;
+    final int traits;
+
+    /** A hash of the method that it calls. */
+    final int callee;
+
+    final Tally repeats = new Tally();
+    final Tally queries = new Tally();
+    long calls;
+
+    /** The work that went into its digests. */
+    long steps;
+
+    /** Whether it has changed something, or had another result for the same input. */
+    boolean spoilt;
+
+    /** Whether a result was changed later, and so could not have been shared. */
+    boolean resultChanged;
+
+    private final Tally constant = new Tally();
+    private final Tally text = new Tally();
+    private boolean costly;
+    private long firstOutcome;
+    private long firstText;
+    private long firstInput;
+    private boolean inputVaried;
+    private long latestCost;
+
+    /** The numbers of a {@link RepeatedCall}. */
+    static final class Tally {
+        long chances;
+        long times;
+        long instructions;
+        WatchedSite other;
+
+        void add(WatchedSite first, long cost) {
+            other = other == null ? first : other;
+            times++;
+            instructions += cost;
+        }
+    }
+
+    private WatchedSite(String name, int traits) {
+        this.name = name;
+        this.traits = traits;
+        this.callee = name.isEmpty() ? 0
+                : (name.substring(name.lastIndexOf('\u0001')) + name.substring(name.indexOf('('), name.indexOf('\u0001'))).hashCode();
+        this.spoilt = name.endsWith("#<init>");
+    }
+
+    /** Needs no muting. A method has an empty name. */
+    static WatchedSite of(int classNumber, int number, String name, int traits) {
+        WatchedSite known = find(classNumber, number);
+        if (known != null) {
+            return known;
+        }
+        PostageThread muted = PostageThreads.mute();
+        try {
+            return add(classNumber, number, new WatchedSite(name, traits));
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    static WatchedSite find(int classNumber, int number) {
+        WatchedSite[] ofClass = classNumber < all.length ? all[classNumber] : null;
+        return ofClass == null || number >= ofClass.length ? null : ofClass[number];
+    }
+
+    private static synchronized WatchedSite add(int classNumber, int number, WatchedSite site) {
+        all = classNumber < all.length ? all : Arrays.copyOf(all, 2 * classNumber + 1);
+        WatchedSite[] ofClass = all[classNumber] == null ? new WatchedSite[0] : all[classNumber];
+        all[classNumber] = number < ofClass.length ? ofClass : Arrays.copyOf(ofClass, 2 * number + 1);
+        if (all[classNumber][number] == null) {
+            all[classNumber][number] = site;
+        }
+        return all[classNumber][number];
+    }
+
+    boolean has(int trait) {
+        return (traits & trait) != 0;
+    }
+
+    boolean isCheap() {
+        return !costly && calls >= CALLS_UNTIL_CHEAP;
+    }
+
+    boolean isWorthDigests() {
+        return !spoilt && steps < MOST_STEPS;
+    }
+
+    void costs(long instructions) {
+        costly |= instructions >= CHEAP;
+    }
+
+    /** Hash tables and filled caches make equal work differ a little. */
+    static boolean isSameCost(long one, long other) {
+        return 20 * Math.abs(one - other) <= one;
+    }
+
+    void takesText(long digest) {
+        firstText = text.chances++ == 0 ? digest : firstText;
+        text.times += digest == firstText ? 1 : 0;
+    }
+
+    /**
+     * Notes a call whose operands are fixed.
+     *
+     * @param outcome a digest of its input and result
+     * @param input a digest of the message's own input
+     */
+    void runsWithFixedOperands(long outcome, long cost, long input, WatchedSite enclosing) {
+        if (constant.chances++ == 0) {
+            firstOutcome = outcome;
+            firstInput = input;
+        }
+        inputVaried |= input != firstInput;
+        if (outcome != firstOutcome) {
+            constant.times = Long.MIN_VALUE;
+        } else if (isSameCost(cost, latestCost)) {
+            constant.add(enclosing, cost);
+        }
+        latestCost = cost;
+    }
+
+    static synchronized String findings() {
+        StringBuilder lines = new StringBuilder();
+        for (WatchedSite[] ofClass : all) {
+            for (int i = 0; ofClass != null && i < ofClass.length; i++) {
+                if (ofClass[i] != null && ofClass[i].costly) {
+                    ofClass[i].addTo(lines);
+                }
+            }
+        }
+        return lines.toString();
+    }
+
+    private void addTo(StringBuilder lines) {
+        boolean pure = !spoilt && !resultChanged;
+        lines.append(line(RepeatedCall.Kind.QUERY, queries)).append(line(RepeatedCall.Kind.TEXT, text));
+        lines.append(pure ? line(RepeatedCall.Kind.REPEAT, repeats) : "");
+        // a test may well build the same object each time
+        lines.append(pure && (inputVaried || !has(RepeatedCall.OF_THIS)) ? line(RepeatedCall.Kind.CONSTANT, constant) : "");
+    }
+
+    private String line(RepeatedCall.Kind kind, Tally tally) {
+        String other = tally.other == null ? "" : tally.other.name;
+        return tally.times > 0 ? new RepeatedCall(kind, name, other, calls, tally.chances, tally.times, tally.instructions).line() : "";
+    }
+}
