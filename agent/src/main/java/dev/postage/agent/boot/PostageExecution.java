@@ -23,6 +23,9 @@ public class PostageExecution {
     /** The sheet on which the thread counted before the outermost of them. */
     PostageSheet beforeOneTime;
 
+    /** Whether it is a set-up method that has started something for all tests. */
+    public boolean startsOnce;
+
     /** Whether a {@code StackOverflowError} was thrown. */
     public boolean overflowed;
 

@@ -24,7 +24,13 @@ public final class PostageMethodCosts {
     public static boolean overflowed;
 
     /** A log line that runs more often than this in one outermost call of the main code is taken to be in a loop. */
-    private static final int INCIDENTAL_LOG_CALLS = 3;
+    private static final int INCIDENTAL_LOG_CALLS = 8;
+
+    /** The instructions that formatting an ordinary log message takes at most. */
+    private static final int MOST_FORMATTING = 20_000;
+
+    /** Those of a disabled logger, whose message production would format for nothing. */
+    private static final int DISABLED_LOGGER = 150;
 
     private PostageMethodCosts() {}
 
@@ -62,7 +68,11 @@ public final class PostageMethodCosts {
                 }
             } else if (column > 0) {
                 meter.event(column, amount);
- if (column == PostageMethodMeter.FILE_WRITES || column == PostageMethodMeter.SOCKET_WRITES || column == PostageMethodMeter.HTTP_CALLS) { PostageRepeats.changes(PostageRepeats.EFFECT); }
+                if (column == PostageMethodMeter.FILE_WRITES
+                        || column == PostageMethodMeter.SOCKET_WRITES
+                        || column == PostageMethodMeter.HTTP_CALLS) {
+                    PostageRepeats.changes(PostageRepeats.EFFECT);
+                }
             }
         }
     }
@@ -165,13 +175,25 @@ public final class PostageMethodCosts {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         while (meter != null && meter.topHas(PostageMethodMeter.IN_SUPER_CALL)) {
             meter.pop(true);
-            PostageScaffolding.follow(PostageThreads.current()); if (meter.mainFrames == 0) { PostageRepeats.endMessage(PostageThreads.current()); }
+            PostageScaffolding.follow(PostageThreads.current());
+            if (meter.mainFrames == 0) {
+                PostageRepeats.endMessage(PostageThreads.current());
+            }
+        }
+    }
+
+    /** A method is about to format a string. */
+    @DontInline
+    public static void formatBegins() {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null) {
+            meter.beforeFormatting = meter.instructions;
         }
     }
 
     /** A method is about to call a logger. The number identifies that call in its class. */
     @DontInline
-    public static void logBegins(int classNumber, int number) {
+    public static void logBegins(int classNumber, int number, boolean afterFormatting) {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null && (meter.loggingFrame == 0 || meter.loggingFrame >= meter.top)) {
             int latestMessage = meter.rowFor(classNumber, number, "") + PostageMethodMeter.INSTRUCTIONS;
@@ -179,6 +201,7 @@ public final class PostageMethodCosts {
             meter.cells[times] = meter.cells[latestMessage] == meter.message ? meter.cells[times] + 1 : 1;
             meter.cells[latestMessage] = meter.message;
             meter.loggingFrame = meter.top;
+            meter.formatting = afterFormatting ? meter.instructions - meter.beforeFormatting : 0;
             meter.beforeLogging = meter.cells[times] <= INCIDENTAL_LOG_CALLS ? meter.instructions : -1;
         }
     }
@@ -190,7 +213,12 @@ public final class PostageMethodCosts {
         if (meter != null && meter.loggingFrame == meter.top) {
             meter.loggingFrame = 0;
             if (meter.beforeLogging >= 0) {
-                meter.addRare(PostageMethodMeter.INCIDENTAL, meter.instructions - meter.beforeLogging);
+                long logging = meter.instructions - meter.beforeLogging;
+                // the test runner's stream costs nothing
+                boolean written = logging == 0 || logging > DISABLED_LOGGER;
+                meter.addRare(
+                        PostageMethodMeter.INCIDENTAL,
+                        logging + (written && meter.formatting <= MOST_FORMATTING ? meter.formatting : 0));
             }
         }
     }
@@ -209,7 +237,8 @@ public final class PostageMethodCosts {
     public static void turnBegins() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null && meter.ofSlice) {
-            meter.message++; PostageRepeats.endMessage(PostageThreads.current());
+            meter.message++;
+            PostageRepeats.endMessage(PostageThreads.current());
             meter.addRare(PostageMethodMeter.TURNS, 1);
         }
     }

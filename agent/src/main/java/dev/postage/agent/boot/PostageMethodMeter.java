@@ -26,7 +26,8 @@ public final class PostageMethodMeter {
     /** The first of the events that only the innermost row is charged for. A pattern is an object too. */
     public static final int PATTERNS = 6;
 
-static final int FILE_WRITES = 7; static final int SOCKET_WRITES = 11;
+    static final int FILE_WRITES = 7;
+    static final int SOCKET_WRITES = 11;
 
     /** The instructions of the regular expression compiler, which are among the {@link #INSTRUCTIONS} too. */
     public static final int COMPILING = 13;
@@ -40,7 +41,7 @@ static final int FILE_WRITES = 7; static final int SOCKET_WRITES = 11;
     /** The first of the events that all rows on the stack are charged for. */
     public static final int STATEMENTS = 16;
 
-static final int HTTP_CALLS = 17;
+    static final int HTTP_CALLS = 17;
 
     /** The size of the arrays and other objects that are measured as they are allocated. */
     public static final int ARRAY_BYTES = 22;
@@ -110,6 +111,11 @@ static final int HTTP_CALLS = 17;
     int loggingFrame;
 
     long beforeLogging;
+
+    /** The same before the latest call that formatted a string, and what the logger's message took of that kind. */
+    long beforeFormatting;
+
+    long formatting;
 
     long instructions;
     long objects;

@@ -17,7 +17,8 @@ public final class PostageScaffolding {
     public static void begins(int classNumber, int number) {
         PostageThread state = PostageThreads.current();
         if (state.methodMeter != null) {
-            state.methodMeter.enter(classNumber, number, "", PostageMethodMeter.CALLS, FRAME); PostageRepeats.changes(PostageRepeats.EFFECT);
+            state.methodMeter.enter(classNumber, number, "", PostageMethodMeter.CALLS, FRAME);
+            PostageRepeats.changes(PostageRepeats.EFFECT);
             follow(state);
         }
     }
@@ -61,7 +62,7 @@ public final class PostageScaffolding {
         PostageThread state = PostageThreads.current();
         if (state.methodMeter != null) {
             PostageRepeats.changes(PostageRepeats.BARRIER);
-setScaffolding(state, state.setUp != null && state.methodMeter.mainFrames == 0);
+            setScaffolding(state, state.setUp != null && state.methodMeter.mainFrames == 0);
         }
     }
 
@@ -128,13 +129,22 @@ setScaffolding(state, state.setUp != null && state.methodMeter.mainFrames == 0);
     /** A method begins that runs before or after each test; {@code method} is its first slot. Calls nest. */
     public static void setUpBegins(Object self, int classNumber, int method) {
         PostageThread state = PostageThreads.current();
-        if (state.setUpDepth++ == 0 && state.primaryCounters == null && state.sheet == null) {
+        boolean inBackground = state.ownMeter != null && state.ownMeter.top > 0;
+        if (state.setUpDepth++ == 0 && !inBackground && state.primaryCounters == null && state.sheet == null) {
             PostageThread muted = PostageThreads.mute();
             try {
                 PostageThreads.hooks.setUpBegins(state, classNumber, method, self);
             } finally {
                 PostageThreads.unmute(muted);
             }
+        }
+    }
+
+    /** Test code starts something that later tests will share. */
+    public static void startsOnce() {
+        PostageExecution setUp = PostageThreads.current().setUp;
+        if (setUp != null && setUp.oneTimeDepth == 0) {
+            setUp.startsOnce = true;
         }
     }
 

@@ -33,7 +33,7 @@ public final class SetUpCosts {
         state.setUp = execution;
     }
 
-    /** It leaves that method. A run that throws did only a part of its work, and is left out. */
+    /** It leaves that method. A run is left out if it throws, or does one-time work. */
     public synchronized void leaves(PostageThread state, boolean thrown) {
         PostageExecution execution = state.setUp;
         state.setUp = null;
@@ -47,7 +47,7 @@ public final class SetUpCosts {
         PostagePages.move(state, drained);
         PostagePages.use(state, ofRequest);
         sheets.takeBack(execution);
-        if (!thrown) {
+        if (!thrown && !execution.startsOnce) {
             ((InvocationStatistics) execution.point).add(InvocationCosts.observed(execution, cost, false), false);
         }
     }

@@ -49,15 +49,20 @@ public final class Scaffolding {
             Lio/cucumber/java/Before; Lio/cucumber/java/After; Lnet/jqwik/api/lifecycle/BeforeTry;
             """);
 
+    private static final ClassPattern[] FIXTURE_NAMES = patterns("*Test* *IT *Spec Abstract* *Base* *Support *Fixture");
+
     /** Those of JUnit 3 and Spock. */
     private static final String SET_UP_NAMES = words("setUp tearDown setup cleanup $spock_initializeFields");
+
+    private static final ClassPattern[] LOGGERS = patterns(
+            "*slf4j/* *log4j/* *logging/* *flogger/* *tinylog/* *event/Logging* java/lang/System$Logger mu/KLogger");
 
     private static final ClassPattern[] LOG_METHODS =
             patterns("trace* debug* info* warn* error* fatal* severe fine* config log at* getLog*");
 
     private static final String POLLING = words("""
-            take takeFirst poll pollFirst relaxedPoll drainTo receive select selectNow sleep park parkNanos yield
-            onSpinWait wait await awaitNanos readLine readUTF readObject
+            take takeFirst poll pollFirst relaxedPoll drainTo receive sleep park parkNanos yield
+            onSpinWait wait await awaitNanos acquire tryAcquire readLine readUTF readObject
             """);
 
     private static final ClassPattern[] RECORD_PLUMBING = patterns("""
@@ -107,16 +112,33 @@ public final class Scaffolding {
         return annotations.isEmpty() && has(SET_UP_NAMES, name);
     }
 
-    /** Whether a call goes to a logger, which may be the project's own. */
+    /** Whether a call goes to a logging library, or prints a line. */
     public static boolean logs(String owner, String method) {
-        String type = owner.substring(owner.lastIndexOf('/') + 1);
-        return (type.contains("Logg") || type.equals("Log") || type.equals("LogBuilder"))
-                && matches(LOG_METHODS, method);
+        return owner.equals("java/io/PrintStream")
+                ? method.startsWith("print")
+                : matches(LOGGERS, owner) && matches(LOG_METHODS, method);
+    }
+
+    /** Whether a call may build the message of a log line. */
+    public static boolean formats(String owner, String method) {
+        return owner.equals("java/lang/invoke/StringConcatFactory")
+                || (owner.equals("java/lang/String") && method.startsWith("format"));
+    }
+
+    /** Whether a class that declares no test may be the superclass or the outer class of some. */
+    public static boolean mayHoldFixtures(String className) {
+        String name = className.substring(className.lastIndexOf('/') + 1);
+        return !name.contains("$") && matches(FIXTURE_NAMES, name);
     }
 
     /** Whether a call may begin a turn of a loop that waits or polls for input. */
     public static boolean polls(String owner, String method) {
-        return has(POLLING, method) || (owner.contains("Socket") && (method.equals("accept") || method.equals("read")));
+        if (owner.startsWith("java/util/") && !owner.startsWith("java/util/concurrent/")) {
+            // algorithms drain such queues too
+            return false;
+        }
+        boolean network = owner.contains("Socket") || owner.endsWith("/Selector");
+        return has(POLLING, method) || (network && has(" accept read select selectNow ", method));
     }
 
     /** Whether the class with this binary name only links a record's generated methods to its components. */

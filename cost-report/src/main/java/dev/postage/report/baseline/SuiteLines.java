@@ -2,7 +2,6 @@ package dev.postage.report.baseline;
 
 import static dev.postage.report.baseline.syntax.Escapes.escape;
 
-import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.code.Inventory;
@@ -199,7 +198,7 @@ final class SuiteLines {
         Counts all = standard;
         while (fields.hasNext()) {
             String label = fields.name();
-            Counts more = label.equals(InclusiveCost.INCIDENTAL)
+            Counts more = MethodCost.JUDGED_EVENTS.contains(label)
                     ? MethodCost.event(label, fields.number(0))
                     : Columns.metric(label, fields.line()).counts(fields.number(0));
             all = all.combine(more, Math::max);

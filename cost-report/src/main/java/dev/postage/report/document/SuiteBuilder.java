@@ -1,6 +1,5 @@
 package dev.postage.report.document;
 
-import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
@@ -83,7 +82,7 @@ final class SuiteBuilder {
                 later.map(Recorded::figures).map(Amounts::steady));
         TestCost shown =
                 test.checks().stream().allMatch(check -> check.limit().needsBaseline()) ? cost : cost.withScaffolding();
-        boolean repeats = compared || mayRepeatStatements(cost);
+        long repeats = compared ? Long.MAX_VALUE : repeatedStatements(cost);
         return new TestSuite.Test(
                 cost.names().get(0),
                 cost.method(),
@@ -113,14 +112,17 @@ final class SuiteBuilder {
                 Optional.empty());
     }
 
-    /** False if only the test's own code can have repeated a statement, as when it saves its fixtures one by one. */
-    private static boolean mayRepeatStatements(TestCost row) {
-        return row.whole().isEmpty()
-                || row.row().kind() != RowKind.TEST
-                || row.inclusive().stream()
-                        .anyMatch(cost -> cost.events().getOrDefault("sql.statements", 0L)
-                                        > MethodCost.of(cost).calls()
-                                && SourceSite.in(cost.method().descriptor()).isEmpty());
+    /** The most statements that the main code can have repeated. The rest may be fixtures, saved one by one. */
+    private static long repeatedStatements(TestCost row) {
+        if (row.whole().isEmpty() || row.row().kind() != RowKind.TEST) {
+            return Long.MAX_VALUE;
+        }
+        return row.inclusive().stream()
+                .filter(cost -> cost.events().containsKey("sql.statements"))
+                .map(MethodCost::of)
+                .filter(cost -> cost.total().extra("sql.statements") > cost.calls())
+                .mapToLong(cost -> cost.total().extra("sql.statements"))
+                .sum();
     }
 
     private static TestSuite.Recorded oneTime(TestCost cost, TestDetails details) {

@@ -41,14 +41,14 @@ public record TestItem(
 
     /** The largest items of each metric, in descending order. */
     static List<TestItem> largest(
-            List<MetricId> metrics, RunCosts runs, Optional<Recorded> baseline, boolean mayBeNPlusOne) {
+            List<MetricId> metrics, RunCosts runs, Optional<Recorded> baseline, long mostRepeated) {
         return ItemCost.largest(metrics, runs.total(), runs.runs(), baseline).stream()
                 .map(cost -> new TestItem(
                         cost.metric(),
                         cost.item(),
                         cost.steady(),
                         baseline.flatMap(recorded -> mean(recorded.figures(), cost)),
-                        mayBeNPlusOne && cost.likelyNPlusOne(),
+                        cost.steady().difference() <= mostRepeated && cost.likelyNPlusOne(),
                         cost.replaces()))
                 .toList();
     }

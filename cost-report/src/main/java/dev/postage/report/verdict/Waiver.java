@@ -17,6 +17,7 @@ public enum Waiver {
     UNKNOWN_CODE("it ran code that the baseline does not list, which may or may not be new"),
     OTHER_REQUESTS("its requests may not be the same as in the baseline"),
     POLLING("it had to wait longer for a server or another thread"),
+    IDLE("another thread was idle for longer"),
     OTHER_TEST("the test itself has changed"),
     OTHER_DATA("its test data has changed"),
     REPAIRED("it failed when the baseline was saved"),

@@ -56,6 +56,8 @@ final class ScaffoldingIT {
                 @Nested class Prepared {
                     { Stock.prepare(); }
                     @BeforeEach void prepare() { Stock.prepare(); }
+                    static boolean started;
+                    @BeforeEach void startOnce() { if (!started) { Stock.start(); started = true; } }
                     @RepeatedTest(3) void sends() throws Exception {
                         CountDownLatch done = new CountDownLatch(1);
                         QUEUE.add(done);

@@ -108,7 +108,11 @@ public final class PointRegistry {
         if (known == null) {
             MethodName name = name(place);
             String type = className.isEmpty() ? name.className() : className;
-            String key = type + '#' + name.name() + name.descriptor();
+            String key = type
+                    + '#'
+                    + name.name()
+                    + name.descriptor()
+                    + (name.name().equals("<init>") ? name.className() : "");
             known = points.get(key);
             if (known == null) {
                 known = new InvocationStatistics(

@@ -5,8 +5,10 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.LambdaOwners;
 import dev.postage.agent.library.Scaffolding;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -52,7 +54,9 @@ public final class MeteredClass {
                 && (plan.access() & Opcodes.ACC_STATIC) == 0
                 && plan.facts().calling
                 && !plan.facts().thisOverwritten
-                && (plan.constructor() ? declaresTests : Scaffolding.isSetUp(plan.facts().annotations, plan.name()));
+                && (plan.constructor()
+                        ? declaresTests || Scaffolding.mayHoldFixtures(plan.className())
+                        : Scaffolding.isSetUp(plan.facts().annotations, plan.name()));
     }
 
     private void identify(MethodVisitor mv, String name) {
@@ -69,6 +73,12 @@ public final class MeteredClass {
 
         /** The callback that has to follow the current call; empty for none. */
         private String afterCall = "";
+
+        /** Whether the previous call has formatted a string. */
+        private boolean formatted;
+
+        /** The static fields that the method has read so far. */
+        private final Set<String> staticsRead = new HashSet<>();
 
         private Row(MethodPlan plan, String name, String entry) {
             this.plan = plan;
@@ -105,14 +115,33 @@ public final class MeteredClass {
         void beforeCall(MethodVisitor mv, String owner, String callee, boolean isStatic) {
             if (detail == Detail.TESTS) {
                 beforeTestsCall(mv, owner, isStatic);
-            } else if (isMainCode() && Scaffolding.logs(owner, callee)) {
+            } else if (isMainCode()) {
+                beforeMainCall(mv, owner, callee);
+                formatted = Scaffolding.formats(owner, callee);
+            }
+        }
+
+        private void beforeMainCall(MethodVisitor mv, String owner, String callee) {
+            boolean ofRecord = owner.equals("java/lang/runtime/ObjectMethods");
+            // up to Java 17, a record formats its text as slowly as a logger
+            if (Scaffolding.logs(owner, callee) || (ofRecord && plan.name().equals("toString"))) {
                 identify(mv, "log line " + numbers.size()); // class, number
-                CounterCalls.call(mv, COSTS, "logBegins", "(II)V"); // (empty)
+                CounterCalls.push(mv, formatted ? 1 : 0); // class, number, formatted
+                CounterCalls.call(mv, COSTS, "logBegins", "(IIZ)V"); // (empty)
                 afterCall = "logEnds";
-            } else if (isMainCode() && owner.equals("java/lang/runtime/ObjectMethods")) {
-                CounterCalls.call(mv, COSTS, "recordCallBegins", "()V");
-            } else if (isMainCode() && Scaffolding.polls(owner, callee)) {
+            } else if (ofRecord || Scaffolding.formats(owner, callee)) {
+                CounterCalls.call(mv, COSTS, ofRecord ? "recordCallBegins" : "formatBegins", "()V");
+            } else if (Scaffolding.polls(owner, callee)) {
                 CounterCalls.call(mv, COSTS, "turnBegins", "()V");
+            }
+        }
+
+        /** Test code that sets a static flag or reference after reading it is starting something once. */
+        void usesField(MethodVisitor mv, int opcode, String field, String descriptor) {
+            if (detail == Detail.TESTS && opcode == Opcodes.GETSTATIC && "LZ".indexOf(descriptor.charAt(0)) >= 0) {
+                staticsRead.add(field);
+            } else if (opcode == Opcodes.PUTSTATIC && staticsRead.contains(field)) {
+                CounterCalls.call(mv, SCAFFOLDING, "startsOnce", "()V");
             }
         }
 

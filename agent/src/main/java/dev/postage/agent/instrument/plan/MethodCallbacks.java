@@ -176,6 +176,13 @@ public final class MethodCallbacks {
         meteredCall = Optional.empty();
     }
 
+    /** Emits the callbacks for an instruction on a field. */
+    public void usesField(MethodVisitor mv, int opcode, String field, String type) {
+        if (meter.isPresent()) {
+            meter.get().usesField(mv, opcode, field, type);
+        }
+    }
+
     /** Emits the exit callbacks. They run after the method's count has been added to the page. */
     public void ends(MethodVisitor mv, boolean thrown) {
         if (meter.isPresent()) {

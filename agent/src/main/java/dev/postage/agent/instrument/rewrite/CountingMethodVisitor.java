@@ -1,6 +1,5 @@
 package dev.postage.agent.instrument.rewrite;
 
-import java.util.Optional;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.instrument.classfile.ArrayTypes;
 import dev.postage.agent.instrument.classfile.OffsetReader;
@@ -18,6 +17,7 @@ import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.instrument.plan.LambdaTestCalls;
 import dev.postage.agent.instrument.plan.MethodPlan;
 import dev.postage.agent.instrument.scan.UninstrumentedCallee;
+import java.util.Optional;
 import net.bytebuddy.jar.asm.AnnotationVisitor;
 import net.bytebuddy.jar.asm.Handle;
 import net.bytebuddy.jar.asm.Label;
@@ -82,7 +82,8 @@ public final class CountingMethodVisitor extends MethodVisitor {
     }
 
     /** Counts the code from here on as a site within a source line. Without call paths, only calls are sites. */
-    public void continueAt(SourceSite site) { plan.site = Optional.of(site);
+    public void continueAt(SourceSite site) {
+        plan.site = Optional.of(site);
         if (plan.byPath()) {
             paths.move(site.appendTo(plan.descriptor()), count);
         } else {
@@ -91,7 +92,8 @@ public final class CountingMethodVisitor extends MethodVisitor {
     }
 
     /** Counts the code from here on as that of the whole method. */
-    public void continueAsWhole() { plan.site = Optional.empty();
+    public void continueAsWhole() {
+        plan.site = Optional.empty();
         if (plan.byPath()) {
             paths.move(plan.descriptor(), count);
         }
@@ -198,7 +200,10 @@ public final class CountingMethodVisitor extends MethodVisitor {
             settle();
         }
         mv.visitVarInsn(opcode, variable);
-        afterThis = opcode == Opcodes.ALOAD && plan.isThis(variable); if (afterThis) { metrics.afterThis(); }
+        afterThis = opcode == Opcodes.ALOAD && plan.isThis(variable);
+        if (afterThis) {
+            metrics.afterThis();
+        }
     }
 
     @Override
@@ -245,7 +250,9 @@ public final class CountingMethodVisitor extends MethodVisitor {
         } else {
             countAndSettle(1);
         }
-        mv.visitFieldInsn(opcode, owner, name, descriptor); metrics.afterField(opcode, descriptor);
+        mv.visitFieldInsn(opcode, owner, name, descriptor);
+        metrics.afterField(opcode, descriptor);
+        plan.callbacks().usesField(mv, opcode, name, descriptor);
         if (opcode == Opcodes.PUTFIELD && name.equals("tid")) {
             CounterCalls.introduceThread(mv, plan);
         }

@@ -53,11 +53,12 @@ record BackgroundComparison(SuiteComparison comparison, Recount recount, SameTes
         Map<MethodKey, MethodCost> before = base.inBackground(
                 modules.stream().map(each -> each.judge().base().module()), comparison.edits());
         Map<MethodKey, MethodCost> all = costsIn(now.values().stream());
+        all.replaceAll((method, cost) -> cost.byTurns(before.getOrDefault(method, cost)));
         Map<MethodKey, MethodCost> after = new HashMap<>(all);
         // whether a timer fires at all is chance
         before.keySet().retainAll(all.keySet());
         after.keySet().retainAll(before.keySet());
-        before.replaceAll((method, cost) -> cost.byTurns());
+        before.replaceAll((method, cost) -> cost.byTurns(cost));
         return new MethodWorkload(MethodWorkload.BACKGROUND, before, after, all);
     }
 
@@ -74,7 +75,7 @@ record BackgroundComparison(SuiteComparison comparison, Recount recount, SameTes
             }
         });
         costs.keySet().retainAll(edited);
-        costs.replaceAll((method, cost) -> cost.byTurns());
+
         return costs;
     }
 

@@ -40,13 +40,14 @@ record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> b
     record Counted(SuiteCounter mixed, Map<String, SuiteCost> suites, Set<String> ported) {}
 
     /** The verdicts of the old tests, for each module in which they could run. */
-    Map<String, SameTestVerdict> run(List<Recount.Case> today) throws LimitException, InterruptedException {
+    Map<String, SameTestVerdict> run(List<Recount.Case> today)
+            throws IOException, LimitException, InterruptedException {
         List<Recount.Case> grown =
                 today.stream().filter(each -> !grown(each.verdict()).isEmpty()).toList();
         try {
             Optional<Counted> old = count(grown);
             return old.isEmpty() ? Map.of() : judge(grown, old.get());
-        } catch (LaunchException | IOException e) {
+        } catch (LaunchException e) {
             background.add("The tests of " + comparison.base() + " could not run on the new code: "
                     + e.getMessage().replace('\n', ' '));
             return Map.of();

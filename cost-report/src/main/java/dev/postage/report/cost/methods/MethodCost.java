@@ -30,7 +30,7 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
 
     /** The same with the other events that verdicts look at. */
     public static final List<String> JUDGED_EVENTS = Stream.concat(
-                    OPERATIONS.stream(), Stream.of(InclusiveCost.INCIDENTAL))
+                    OPERATIONS.stream(), Stream.of(InclusiveCost.INCIDENTAL, InclusiveCost.TURNS))
             .toList();
 
     /** A header and one field, on a 64-bit JVM. */
@@ -49,9 +49,14 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
         return new Counts(0, 0, 0, new TreeMap<>(Map.of(label, count)));
     }
 
-    /** The same cost with each turn of a loop that waits or polls for input as a call, if there were more of those. */
-    public MethodCost byTurns() {
-        Counts calls = event(ENTRIES, Math.max(total.extra(ENTRIES), total.extra(InclusiveCost.TURNS)));
+    /**
+     * The same cost with each turn of a loop that waits or polls for input as a call, if there were more of those.
+     *
+     * @param earlier its cost at the base. A method that had no such loop there keeps its calls
+     */
+    public MethodCost byTurns(MethodCost earlier) {
+        long turns = earlier.total.extra(InclusiveCost.TURNS) > 0 ? total.extra(InclusiveCost.TURNS) : 0;
+        Counts calls = event(ENTRIES, Math.max(total.extra(ENTRIES), turns));
         return new MethodCost(
                 total.filter(label -> !label.equals(ENTRIES) && !label.equals(InclusiveCost.DEFERRED))
                         .plus(calls),

@@ -54,9 +54,8 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                 ? growth.extra(InclusiveCost.MOCK_CALLS)
                 : cost.total().extra(InclusiveCost.MOCK_CALLS);
         List<SourceSite> repeated = cost.sites().keySet().stream()
-                .filter(site -> added > 0
-                        && cost.sites().get(site).extra(InclusiveCost.MOCK_CALLS) > 1
-                        && cost.sites().get(site).extra(MethodCost.ENTRIES) > cost.calls())
+                .filter(site ->
+                        added > 0 && cost.sites().get(site).extra(InclusiveCost.MOCK_CALLS) > 1 && isInLoop(site))
                 .toList();
         return repeated.stream()
                 .filter(site -> method.changedLines().contains(site.line()) || added > cost.calls())
@@ -68,6 +67,19 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                         call(site).place().with("calls a mock for each item of a loop", Counts.ZERO, Optional.empty()),
                         "If the real call is a query or a request, that is an N+1: fetch all items at once."))
                 .stream();
+    }
+
+    /** One line may make the same call twice, and a loop may be empty in most tests. */
+    private boolean isInLoop(SourceSite site) {
+        Counts counts = cost.sites().get(site);
+        long runs = counts.extra(MethodCost.ENTRIES);
+        return runs > 2 * cost.calls()
+                || (site.callee().startsWith("java.util.") && counts.extra(InclusiveCost.MOCK_CALLS) > runs)
+                || cost.sites().entrySet().stream()
+                        .anyMatch(next -> next.getKey().callee().endsWith("Iterator#next")
+                                && next.getKey().line() <= site.line()
+                                && runs != cost.calls()
+                                && next.getValue().extra(MethodCost.ENTRIES) == runs);
     }
 
     /** Only totals are known below a call, whether it compiled a pattern, and perhaps what that took. */

@@ -15,6 +15,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.MetricLabels;
+import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,22 +49,24 @@ record ProductionReader(
         return Stream.concat(tests, setUps);
     }
 
-    /** The constructor of a test instance that several tests share does one-time work. */
+    /** The constructor of a test instance that several tests share does one-time work, as does that of a helper. */
     private static boolean isSharedByTests(TestCost setUp, List<TestCost> rows) {
-        return setUp.later().isEmpty()
-                && rows.stream()
-                                .filter(setUp::prepares)
-                                .mapToLong(test -> test.allRuns().runs())
-                                .sum()
-                        != 1;
+        long runs = rows.stream()
+                .filter(setUp::prepares)
+                .mapToLong(test -> test.allRuns().runs())
+                .sum();
+        return setUp.jvmName().startsWith("<init>")
+                && (runs == 0 || (runs > 1 && setUp.later().isEmpty()));
     }
 
     private TestCost row(ProductionCounts.SetUp setUp) {
         PointCounts point = setUp.counts();
+        String declaring = point.method().className();
+        boolean ofSuperclass = point.sourceName().equals("<init>") && !declaring.equals(point.className());
+        String name = point.sourceName() + (ofSuperclass ? " of " + SourceNames.withoutPackage(declaring) : "");
         return new TestCost(
-                MethodKey.normalised(
-                        point.className(), point.sourceName(), point.method().descriptor()),
-                point.sourceName(),
+                MethodKey.normalised(point.className(), name, point.method().descriptor()),
+                name,
                 0,
                 RowReader.single(decoder.of(point.first())),
                 RowReader.later(point, decoder),

@@ -16,6 +16,11 @@ public final class BackgroundRule {
     /** The instructions that a call must add. */
     private static final long MIN_ADDED = 1_000;
 
+    /** Or else, what all calls must add together. Idle turns make the mean of a loop small. */
+    private static final long MIN_ADDED_IN_LOOP = 100_000;
+
+    private static final long MIN_ADDED_IN_ALL = 1_000_000;
+
     private BackgroundRule() {}
 
     /**
@@ -37,7 +42,10 @@ public final class BackgroundRule {
     }
 
     private static boolean isLarge(MethodCost before, MethodCost after) {
-        return perCall(after) - perCall(before) >= Math.max(MIN_ADDED, perCall(before));
+        long added = perCall(after) - perCall(before);
+        long floor = before.total().extra(InclusiveCost.TURNS) > 0 ? MIN_ADDED_IN_LOOP : MIN_ADDED_IN_ALL;
+        return added >= perCall(before)
+                && (added >= MIN_ADDED || added * Math.min(before.calls(), after.calls()) >= floor);
     }
 
     private static long perCall(MethodCost cost) {

@@ -88,7 +88,8 @@ final class OutsideCode {
     /** Whether {@link BackgroundRule} can judge all changes that may have added to the background. */
     boolean isComparedByCall() {
         Set<MethodKey> repeated = suite.background().stream()
-                .filter(cost -> MethodCost.of(cost).byTurns().calls() >= BackgroundRule.MIN_CALLS)
+                .filter(cost -> Math.max(cost.entries(), cost.events().getOrDefault(InclusiveCost.TURNS, 0L))
+                        >= BackgroundRule.MIN_CALLS)
                 .map(MethodCost::keyOf)
                 .collect(Collectors.toSet());
         List<MethodKey> near = changes.stream()

@@ -91,8 +91,13 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
 
     /** Whether only a waiver keeps it from failing. Growth that is too small to fail has been checked, whatever its cause. */
     private boolean isWaived(JudgedTest row, SavedSuite saved) {
-        Set<Waiver> conclusive =
-                EnumSet.of(Waiver.SMALL, Waiver.PASSED_RERUN, Waiver.BUYS_SPEED, Waiver.OUTWEIGHED, Waiver.UNFINISHED);
+        Set<Waiver> conclusive = EnumSet.of(
+                Waiver.SMALL,
+                Waiver.PASSED_RERUN,
+                Waiver.BUYS_SPEED,
+                Waiver.OUTWEIGHED,
+                Waiver.UNFINISHED,
+                Waiver.IDLE);
         return row.checks().stream()
                         .map(LimitCheck::waiver)
                         .anyMatch(it -> it.isPresent() && conclusive.stream().noneMatch(kind -> kind.explains(it)))

@@ -42,7 +42,8 @@ public final class MeasuredRules implements CauseFinder {
                 + "request is over the limit. `compare` also checks more SQL or HTTP calls in changed code, by running "
                 + "the tests that both commits have."),
         TIMING("Growth is waived if it is in proportion to longer waits in unchanged code. So is the growth of "
-                + "requests that a few new connections, or another order, can explain."),
+                + "requests that a few new connections, or another order, can explain. So is growth on a "
+                + "polling thread that a test has started, unless a changed method costs more per call or turn."),
         HIDDEN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
         MOVED_WORK("Only with a saved baseline: growth is waived if the row has taken over another one's work, such as "
                 + "filling a cache. No method that it ran may cost that much more in the whole suite."),
@@ -218,7 +219,8 @@ public final class MeasuredRules implements CauseFinder {
                                 Waiver.UNFINISHED));
             case OTHER_REQUESTS -> waiveIf(hasOtherRequests(measured), Waiver.OTHER_REQUESTS);
             case TIMING ->
-                waiveIf(onlyPolledLonger(measured), Waiver.POLLING)
+                ofPollingThreads(measured)
+                        .or(() -> waiveIf(onlyPolledLonger(measured), Waiver.POLLING))
                         .or(() -> waiveIf(isNoiseOfRequests(row), Waiver.UNCONFIRMED));
             case HIDDEN_CODE -> changes.hasKnownCode(row) ? Optional.empty() : Decision.fail(Optional.empty());
             case MOVED_WORK -> waiveIf(base instanceof Base.Saved && isMovedWork(measured), Waiver.MOVED);
@@ -265,6 +267,16 @@ public final class MeasuredRules implements CauseFinder {
                 && base instanceof Base.Saved
                 && measured.cause().isEmpty()
                 && (requests.isAnyTestEdited() || !RequestMix.hasSameCount(row));
+    }
+
+    /** The effect of a library or a resource cannot be measured per call. */
+    private Optional<Decision> ofPollingThreads(Case measured) {
+        OwnGrowth row = measured.row();
+        boolean applies = changes.suspectsOf(row, false).stream()
+                .noneMatch(change -> change.kind().isFile());
+        return applies
+                ? PollingThreads.excuse(row, measured.size(), costs.in(row)).flatMap(waiver -> waiveIf(true, waiver))
+                : Optional.empty();
     }
 
     private boolean onlyPolledLonger(Case measured) {

@@ -272,7 +272,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                 tests.stream()
                         .flatMap(test -> test.part("set-up"))
                         .map(part -> new ProductionCounts.SetUp(
-                                part.counts("prepares"), part.details(codeOf(commit), index), part.scaffolding()))
+                                part.counts("<init>"), part.details(codeOf(commit), index), part.scaffolding()))
                         .toList(),
                 tests.stream()
                         .flatMap(test -> test.part("thread"))

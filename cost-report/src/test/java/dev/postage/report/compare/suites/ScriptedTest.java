@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  *   <li>{@code mocks=N}: further instructions in scaffolding
  *   <li>{@code incidental=N}, {@code turns=N}, {@code mock.calls=N}: those events of each of its methods and calls
  *   <li>{@code set-up:WORD}, {@code thread:WORD}: the same words for its set-up, and for a thread that it feeds
+ *   <li>{@code started:WORD}: the same for a thread that it starts itself
  * </ul>
  */
 record ScriptedTest(String name, Map<String, Long> words) {
@@ -159,7 +160,11 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 }
             }
         });
-        return new CodeCounts.Point(new Cost(number("once"), 0, 0), NONE, uses, 0, "", Optional.empty(), costs);
+        Optional<CodeCounts.HandedOver> started = part("started")
+                .findFirst()
+                .map(work -> new CodeCounts.HandedOver(
+                        work.counts().first(), NONE, NONE, NONE, work.details(code, index), false));
+        return new CodeCounts.Point(new Cost(number("once"), 0, 0), NONE, uses, 0, "", started, costs);
     }
 
     private InclusiveCost cost(Matcher call, long allocatingRuns) {
