@@ -1,0 +1,131 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.agent.counts.SourceSite;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.SourceInterpreter;
+import org.objectweb.asm.tree.analysis.SourceValue;
+
+/** Finds the instructions that produce each operand in a method, looking through local variables. */
+final class ValueFlow extends SourceInterpreter {
+    final List<AbstractInsnNode> code;
+    private final MethodNode method;
+    private final Map<AbstractInsnNode, List<? extends SourceValue>> operands = new HashMap<>();
+
+    ValueFlow(MethodNode method) {
+        super(ASM9);
+        this.method = method;
+        code = List.of(method.instructions.toArray());
+        try {
+            new Analyzer<>(this).analyze("this", method);
+        } catch (AnalyzerException unverifiable) {
+            operands.clear();
+        }
+    }
+
+    /** What may have produced an operand, counted from 0. A parameter is a {@code NOP} that names its type. */
+    Set<AbstractInsnNode> operand(AbstractInsnNode user, int index) {
+        List<? extends SourceValue> all = operands.getOrDefault(user, List.of());
+        return index < all.size() ? all.get(index).insns : Set.of();
+    }
+
+    /** The same for all operands. */
+    Stream<AbstractInsnNode> inputs(AbstractInsnNode user) {
+        return operands.getOrDefault(user, List.of()).stream().flatMap(value -> value.insns.stream());
+    }
+
+    /** The code of each loop around an instruction. */
+    Stream<List<AbstractInsnNode>> loopsAround(AbstractInsnNode inner) {
+        return code.stream()
+                .skip(indexOf(inner))
+                .filter(each -> each instanceof JumpInsnNode jump && indexOf(jump.label) <= indexOf(inner))
+                .map(jump -> code.subList(indexOf(((JumpInsnNode) jump).label), indexOf(jump)));
+    }
+
+    static boolean isArgument(AbstractInsnNode value) {
+        return value.getOpcode() == NOP && !((TypeInsnNode) value).desc.equals("this");
+    }
+
+    List<AbstractInsnNode> where(Predicate<AbstractInsnNode> test) {
+        return new ArrayList<>(code.stream().filter(test).toList());
+    }
+
+    int indexOf(AbstractInsnNode instruction) {
+        return method.instructions.indexOf(instruction);
+    }
+
+    /** An instruction's line and callee, without a file or digest. The callee is empty unless it is a call. */
+    static SourceSite siteOf(AbstractInsnNode instruction) {
+        AbstractInsnNode start = instruction;
+        while (start != null && !(start instanceof LineNumberNode)) {
+            start = start.getPrevious();
+        }
+        String callee =
+                instruction instanceof MethodInsnNode call ? call.owner.replace('/', '.') + "#" + call.name : "";
+        if (instruction instanceof InvokeDynamicInsnNode call) {
+            callee = call.name.startsWith("makeConcat") ? SourceSite.CONCATENATION : SourceSite.LAMBDA;
+        }
+        return new SourceSite("", start instanceof LineNumberNode number ? number.line : 0, "", callee);
+    }
+
+    /** These elements, and all that repeated steps lead to. */
+    static <T> Set<T> closure(Collection<T> start, Function<T, Stream<T>> step) {
+        Set<T> reached = new HashSet<>(start);
+        for (List<T> open = new ArrayList<>(start); !open.isEmpty(); ) {
+            step.apply(open.remove(open.size() - 1)).filter(reached::add).forEach(open::add);
+        }
+        return reached;
+    }
+
+    @Override
+    public SourceValue newParameterValue(boolean ofInstance, int local, Type type) {
+        return new SourceValue(type.getSize(), new TypeInsnNode(NOP, type.getInternalName()));
+    }
+
+    @Override
+    public SourceValue copyOperation(AbstractInsnNode user, SourceValue value) {
+        return value;
+    }
+
+    @Override
+    public SourceValue unaryOperation(AbstractInsnNode user, SourceValue value) {
+        operands.put(user, List.of(value));
+        return super.unaryOperation(user, value);
+    }
+
+    @Override
+    public SourceValue binaryOperation(AbstractInsnNode user, SourceValue left, SourceValue right) {
+        operands.put(user, List.of(left, right));
+        return super.binaryOperation(user, left, right);
+    }
+
+    @Override
+    public SourceValue ternaryOperation(AbstractInsnNode user, SourceValue array, SourceValue at, SourceValue value) {
+        operands.put(user, List.of(array, at, value));
+        return super.ternaryOperation(user, array, at, value);
+    }
+
+    @Override
+    public SourceValue naryOperation(AbstractInsnNode user, List<? extends SourceValue> values) {
+        operands.put(user, values);
+        return super.naryOperation(user, values);
+    }
+}
