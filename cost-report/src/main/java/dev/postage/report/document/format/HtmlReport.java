@@ -5,6 +5,7 @@ import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.ReportSections;
 import dev.postage.report.document.section.scenario.ChangedSourceSection;
+import dev.postage.report.document.section.scenario.ExpensiveLines;
 import dev.postage.report.document.section.scenario.SourceIndex;
 import dev.postage.report.document.section.scenario.SourceSection;
 import dev.postage.report.document.text.Resources;
@@ -42,6 +43,7 @@ public final class HtmlReport {
                         .map(flame -> Text.of(new Text.Link(flame.title(), flame.address())))
                         .toList(),
                 List.of(
+                        new ExpensiveLines(report).advice(),
                         SourceIndex.addedTo(new ChangedSourceSection(report, sources).section()),
                         SourceIndex.addedTo(new SourceSection(report, sources).section())));
         HtmlWriter writer = new HtmlWriter();

@@ -90,7 +90,7 @@ final class AdviceLayoutTest {
 
         assertThat(HtmlReport.render(report(judged.withLines(lines.withWaste(List.of(waste)))), List.of())
                         .replace("<wbr>", ""))
-                .containsSubsequence("repeats Tariff.java:42", REMEDY, REMEDY);
+                .containsSubsequence("Advice", REMEDY, "repeats Tariff.java:42", REMEDY, REMEDY);
     }
 
     private static String render(String problem) throws Exception {

@@ -182,6 +182,27 @@ public final class ExpensiveLines {
         return content.items(Tone.WARNING, problems()).toUntitledSection(TITLE, Prominence.FINDING);
     }
 
+    /** What the terminal says below the lines of scenarios and suites, to open a page with. */
+    public Section advice() {
+        List<Text> items = new ArrayList<>();
+        for (Entry entry : entries) {
+            String where = scenarios.size() > 1 ? " in " + entry.scenario.name() : "";
+            String cost = entry.advice.isEmpty() ? entry.mainCost() + ". " : "";
+            Text start = Text.code(entry.line.position()).then(where + ": " + cost);
+            entry.remarks().forEach(text -> items.add(start.then(String.join(" ", text))));
+        }
+        for (TestedLineSections suite : TestedLineSections.of(report)) {
+            Counts total = new Counts(suite.lines().instructions(), 0, 0);
+            for (Waste waste : suite.lines().advice()) {
+                items.add(Text.code(waste.line().position())
+                        .then(": " + String.join(" ", Savings.sentences(waste, total))));
+            }
+        }
+        return new Content()
+                .items(report.upgrade().isEmpty() ? items : List.of())
+                .toSection("Advice", Tone.STRONG, Prominence.LEAD);
+    }
+
     /** A table for each scenario, with a column for the advice. */
     public Section forPage(Prominence prominence) {
         Content content = new Content();
