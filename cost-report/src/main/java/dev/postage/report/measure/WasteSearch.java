@@ -8,7 +8,6 @@ import dev.postage.report.cost.waste.LibraryCalls;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.cost.waste.WasteRule;
 import dev.postage.report.launch.Program;
-import dev.postage.report.launch.classpath.ArgumentLines;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceFiles;
 import dev.postage.report.runs.CallTree;
@@ -23,7 +22,6 @@ public final class WasteSearch {
     private static final String MARKER = "postage:ignore";
 
     private final ClassFiles classes;
-    private final ArgumentLines arguments;
     private final SourceFiles sources;
 
     WasteSearch(Program program) {
@@ -32,36 +30,33 @@ public final class WasteSearch {
 
     public WasteSearch(ClassFiles classes, SourceFiles sources) {
         this.classes = classes;
-        this.arguments = new ArgumentLines(classes);
         this.sources = sources;
     }
 
     /** The waste on the changed lines of a method. */
     public List<Waste> in(ChangedLineWaste method) {
-        return method.find(arguments::of).stream()
-                .filter(waste -> !isMarked(waste.line()))
-                .toList();
+        return method.find().stream().filter(waste -> !isMarked(waste.line())).toList();
     }
 
     /** Adds the waste to the lines of a steady cost, and the places in libraries where their cost goes. */
     LineCosts addTo(LineCosts lines, CallTree tree, Cost cost) {
-        LibraryCalls libraries = new LibraryCalls(tree, classes::jarOf);
+        LibraryCalls libraries = new LibraryCalls(tree, classes::jarOf, classes::codeOf);
         boolean failing = cost.serviceRow()
                 .map(ServiceRow::name)
                 .filter(ServiceRounds::isError)
                 .isPresent();
         List<Waste> waste = Stream.concat(
-                        WasteRule.findIn(tree, cost.figures().messages(), arguments::of).stream(),
+                        WasteRule.findIn(tree, cost.figures().messages(), classes::codeOf).stream(),
                         libraries.waste().stream())
                 .filter(each -> !failing || !each.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
                 .filter(each -> !isMarked(each.line()) && !isMarked(each.payer()))
                 .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))
                 .toList();
-        return lines.withWaste(waste, libraries.hotSpots());
+        return lines.withWaste(waste, libraries.hotSpots(cost.figures().messages()));
     }
 
     /** The comment is at the end of the line, or has the line above to itself. */
-    private boolean isMarked(LineCost line) {
+    public boolean isMarked(LineCost line) {
         List<String> text = sources.lines(line.className(), line.file());
         int index = line.line() - 1;
         return index >= 0

@@ -90,7 +90,8 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
             MethodCost cost = work.all().getOrDefault(key, MethodCost.NONE);
             Counts growth = work.before(key).calls() > 0 ? work.growth(key) : Counts.ZERO;
             ChangedLineWaste lines = new ChangedLineWaste(method, cost, growth);
-            Stream.concat(search.in(lines).stream(), lines.mocksInLoops(work.before(key)))
+            Stream<Waste> hints = Stream.concat(lines.mocksInLoops(work.before(key)), lines.listSearches());
+            Stream.concat(search.in(lines).stream(), hints.filter(hint -> !search.isMarked(hint.line())))
                     .forEach(each -> found.putIfAbsent(each.line().line() + each.remedy(), each));
         }
         return found.values().stream();

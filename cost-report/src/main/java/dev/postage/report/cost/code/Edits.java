@@ -144,11 +144,8 @@ public final class Edits {
         LambdaOwners owners = new LambdaOwners(type.bytes());
         Function<MethodKey, String> ownerOf = key -> owners.of(key.name(), key.descriptor());
         Map<MethodKey, NavigableSet<Integer>> newLines = newLines(type);
-        Map<String, Set<String>> kept = new HashMap<>();
-        type.parse()
-                .methods
-                .forEach(node -> kept.computeIfAbsent(owners.of(node.name, node.desc), any -> new HashSet<>())
-                        .addAll(KeptObjects.calleesIn(node)));
+        Map<String, List<MethodNode>> nodes =
+                type.parse().methods.stream().collect(Collectors.groupingBy(node -> owners.of(node.name, node.desc)));
         Map<String, List<MethodCode>> parts =
                 type.methods().stream().collect(Collectors.groupingBy(each -> ownerOf.apply(each.key())));
         for (CodeChange change : inClass) {
@@ -189,7 +186,10 @@ public final class Edits {
                     .allMatch(each -> onlyInserts(type, each, changed));
             MethodKey stable = SourceNames.stable(key);
             editedIn.computeIfAbsent(stable, any -> new HashSet<>()).add(type.name());
-            methods.putIfAbsent(stable, new EditedMethod(stable, whole, lines, changed, kept.get(owner), onlyInserts));
+            List<MethodNode> code = nodes.getOrDefault(owner, List.of());
+            Set<String> kept = new HashSet<>();
+            code.forEach(node -> kept.addAll(KeptObjects.calleesIn(node)));
+            methods.putIfAbsent(stable, new EditedMethod(stable, whole, lines, changed, kept, code, onlyInserts));
         }
     }
 

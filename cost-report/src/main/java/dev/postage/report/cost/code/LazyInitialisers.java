@@ -1,90 +1,141 @@
 package dev.postage.report.cost.code;
 
+import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.runs.SourceNames;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Finds the methods that fill a static field on first use, which is one-time work outside any static initialiser. */
+/** Finds the code that may fill a static field on first use. Methods go by their {@code package.Class#method}. */
 public final class LazyInitialisers {
+    private static final Set<Integer> PUTS = Set.of(Opcodes.PUTSTATIC, Opcodes.PUTFIELD);
+    private static final String FILLS = "(put|add|set|load|compareAnd|getAnd).*";
+    private static final Set<String> MEMOISERS = Set.of("computeIfAbsent", "updateAndGet", "memoize", "lazy");
 
-    /** How many instructions may lie between reading a field and testing it. */
-    private static final int MAX_GAP = 3;
+    /** By the name of each method, and of each lambda. */
+    private final Map<String, List<Body>> methods = new HashMap<>();
 
-    private final Map<String, Set<String>> callees = new HashMap<>();
-    private final Set<String> guarded = new HashSet<>();
-    private final Map<String, Set<String>> writtenFields = new HashMap<>();
-    private final Set<String> testedFields = new HashSet<>();
+    /** @param method for a lambda, the method around it */
+    private record Body(String method, ValueFlow flow, boolean ofSingleton) {}
 
-    /** Reads the project's classes. Methods go by their {@code package.Class#method}. */
-    public LazyInitialisers(List<CompiledClass> classes) {
+    /**
+     * A branch that changes the field which its condition reads, or a function whose result such a field keeps.
+     *
+     * @param reached the methods that it calls, directly or not
+     */
+    public record Block(String method, Set<SourceSite> sites, Set<SourceSite> outsideLoops, Set<String> reached) {}
+
+    /** Reads the methods that ran. */
+    public LazyInitialisers(List<CompiledClass> classes, Set<String> ran) {
         for (CompiledClass type : classes) {
             LambdaOwners owners = new LambdaOwners(type.bytes());
-            for (MethodNode method : type.parse().methods) {
-                String owner = owners.of(method.name, method.desc).split("\\.", 2)[0];
-                add(SourceNames.stable(type.name()) + "#" + owner, method);
-            }
-        }
-    }
-
-    private void add(String name, MethodNode method) {
-        Set<String> tested = new HashSet<>();
-        for (AbstractInsnNode each : method.instructions) {
-            if (each instanceof MethodInsnNode call) {
-                callees.computeIfAbsent(name, any -> new HashSet<>())
-                        .add(SourceNames.stable(call.owner.replace('/', '.')) + "#" + call.name);
-            } else if (each instanceof FieldInsnNode field && "L[Z".indexOf(field.desc.charAt(0)) >= 0) {
-                String qualified = field.owner + "." + field.name;
-                if (field.getOpcode() == Opcodes.GETSTATIC && isTested(field)) {
-                    tested.add(qualified);
-                } else if (field.getOpcode() == Opcodes.PUTSTATIC && tested.contains(qualified)) {
-                    guarded.add(name);
-                } else if (field.getOpcode() == Opcodes.PUTSTATIC) {
-                    writtenFields.computeIfAbsent(name, any -> new HashSet<>()).add(qualified);
+            var node = type.parse();
+            boolean singleton = node.fields.stream()
+                    .anyMatch(own -> (own.access & Opcodes.ACC_STATIC) != 0 && own.desc.contains(node.name + ";"));
+            for (MethodNode method : node.methods) {
+                String owner =
+                        nameOf(node.name, owners.of(method.name, method.desc).split("\\.", 2)[0]);
+                if (ran.contains(owner) || method.name.equals("<clinit>")) {
+                    methods.computeIfAbsent(nameOf(node.name, method.name), any -> new ArrayList<>())
+                            .add(new Body(owner, new ValueFlow(method), singleton));
                 }
             }
         }
-        testedFields.addAll(tested);
     }
 
-    private static boolean isTested(AbstractInsnNode read) {
-        return Stream.iterate(read.getNext(), Objects::nonNull, AbstractInsnNode::getNext)
-                .filter(each -> each.getOpcode() >= 0)
-                .limit(MAX_GAP)
-                .anyMatch(each -> Set.of(Opcodes.IFNULL, Opcodes.IFNONNULL, Opcodes.IFEQ, Opcodes.IFNE)
-                        .contains(each.getOpcode()));
+    /** The candidates. Only the counts can show that one ran just once. */
+    public Stream<Block> blocks() {
+        return bodies(methods.keySet().stream())
+                .flatMap(body -> body.flow.code.stream().flatMap(each -> blocksAt(each, body)));
     }
 
-    /** Whether a method sets a static field after testing it. */
-    public boolean setsIfMissing(String method) {
-        return guarded.contains(method);
-    }
-
-    /** Whether it sets one that another method tests, which may be its caller. */
-    public boolean sets(String method) {
-        return writtenFields.getOrDefault(method, Set.of()).stream().anyMatch(testedFields::contains);
-    }
-
-    /** The method and all that it calls, directly or not, as far as their names tell. */
-    public Set<String> reachedFrom(String method) {
-        Set<String> reached = new HashSet<>(Set.of(method));
-        for (Deque<String> open = new ArrayDeque<>(reached); !open.isEmpty(); ) {
-            callees.getOrDefault(open.remove(), Set.of()).stream()
-                    .filter(reached::add)
-                    .forEach(open::add);
+    private Stream<Block> blocksAt(AbstractInsnNode each, Body body) {
+        if (each instanceof MethodInsnNode call && MEMOISERS.contains(call.name)) {
+            List<AbstractInsnNode> inputs = body.flow.inputs(call).toList();
+            if (body.method.endsWith("<clinit>") || fields(inputs, body, false).count() > 0) {
+                return bodies(callees(inputs)).map(function -> block(function, function.flow.code));
+            }
         }
-        return reached;
+        return each instanceof JumpInsnNode jump ? guardedBy(jump, body) : Stream.empty();
+    }
+
+    private Stream<Block> guardedBy(JumpInsnNode jump, Body body) {
+        ValueFlow flow = body.flow;
+        List<AbstractInsnNode> test = List.copyOf(ValueFlow.<AbstractInsnNode>closure(Set.of(jump), flow::inputs));
+        Set<String> tested = withCallees(test, body, false).collect(Collectors.toSet());
+        int start = flow.indexOf(jump);
+        int target = flow.indexOf(jump.label);
+        if (tested.isEmpty() || target < start || test.stream().anyMatch(ValueFlow::isArgument)) {
+            return Stream.empty();
+        }
+        AbstractInsnNode last = jump.label.getPrevious();
+        boolean returns = last.getOpcode() >= Opcodes.IRETURN && last.getOpcode() <= Opcodes.RETURN;
+        int end = last instanceof JumpInsnNode skip ? Math.max(target, flow.indexOf(skip.label)) : target;
+        boolean testSets = fields(test, body, true).findAny().isPresent();
+        return Stream.of(flow.code.subList(start, target), flow.code.subList(target, returns ? flow.code.size() : end))
+                .filter(branch -> testSets || withCallees(branch, body, true).anyMatch(tested::contains))
+                .map(branch -> block(body, branch));
+    }
+
+    private Block block(Body body, List<AbstractInsnNode> code) {
+        Set<SourceSite> sites = code.stream().map(ValueFlow::siteOf).collect(Collectors.toSet());
+        Set<SourceSite> outsideLoops = new HashSet<>(sites);
+        code.stream()
+                .filter(each -> body.flow.loopsAround(each).anyMatch(loop -> code.contains(loop.get(0))))
+                .forEach(each -> outsideLoops.remove(ValueFlow.siteOf(each)));
+        Set<String> reached = ValueFlow.closure(
+                callees(code).toList(), name -> bodies(Stream.of(name)).flatMap(callee -> callees(callee.flow.code)));
+        return new Block(body.method, sites, outsideLoops, reached);
+    }
+
+    /** The fields that some code and its direct callees access in one way. */
+    private Stream<String> withCallees(List<AbstractInsnNode> code, Body body, boolean written) {
+        Stream<String> below = bodies(callees(code)).flatMap(each -> fields(each.flow.code, each, written));
+        return Stream.concat(fields(code, body, written), below);
+    }
+
+    /** The fields in this code that exist once in a JVM. */
+    private static Stream<String> fields(List<AbstractInsnNode> code, Body body, boolean written) {
+        Stream<AbstractInsnNode> filled = code.stream()
+                .filter(each -> each instanceof MethodInsnNode call && call.name.matches(FILLS))
+                .flatMap(call -> body.flow.operand(call, 0).stream());
+        return Stream.concat(filled, code.stream().filter(each -> !written || PUTS.contains(each.getOpcode())))
+                .filter(FieldInsnNode.class::isInstance)
+                .filter(each -> body.ofSingleton || each.getOpcode() <= Opcodes.PUTSTATIC)
+                .map(each -> nameOf(((FieldInsnNode) each).owner, ((FieldInsnNode) each).name));
+    }
+
+    private Stream<Body> bodies(Stream<String> names) {
+        return names.flatMap(name -> methods.getOrDefault(name, List.of()).stream());
+    }
+
+    private static Stream<String> callees(List<AbstractInsnNode> code) {
+        return code.stream().mapMulti((each, names) -> {
+            if (each instanceof MethodInsnNode call) {
+                names.accept(nameOf(call.owner, call.name));
+            } else if (each instanceof InvokeDynamicInsnNode call
+                    && call.bsmArgs.length > 1
+                    && call.bsmArgs[1] instanceof Handle lambda) {
+                names.accept(nameOf(lambda.getOwner(), lambda.getName()));
+            }
+        });
+    }
+
+    private static String nameOf(String type, String member) {
+        return SourceNames.stable(type.replace('/', '.')) + "#" + member;
     }
 }

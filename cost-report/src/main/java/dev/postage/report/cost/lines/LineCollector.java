@@ -127,7 +127,7 @@ public final class LineCollector {
         return new MeasuredLine(
                 new LineCost(
                         place.className(),
-                        sourceName(place.method()),
+                        place.method().equals("<clinit>") ? place.method() : steadyName(place.method()),
                         place.file(),
                         place.line(),
                         "",
@@ -146,5 +146,10 @@ public final class LineCollector {
             case "static" -> "<clinit>";
             default -> name;
         };
+    }
+
+    /** The same for work that repeats, which in a static initialiser can only be that of a lambda. */
+    public static String steadyName(String method) {
+        return sourceName(method).replace("<clinit>", "lambda$static");
     }
 }

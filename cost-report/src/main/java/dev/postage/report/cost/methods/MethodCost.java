@@ -25,6 +25,9 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     /** The label of {@link InclusiveCost#entries}. */
     public static final String ENTRIES = InclusiveCost.ENTRIES;
 
+    /** The label of the estimated instructions in the project's own callee, which a call's cost by line leaves out. */
+    public static final String IN_CALLEE = "callee.instructions";
+
     /** The labels of the operations that verdicts look at. */
     public static final List<String> OPERATIONS = List.of("sql.statements", "http.calls");
 
@@ -42,6 +45,11 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
         return SourceSite.in(raw.method().descriptor())
                 .map(site -> new MethodCost(Counts.ZERO, Map.of(site, counts)))
                 .orElseGet(() -> new MethodCost(counts, Map.of()));
+    }
+
+    /** A site as the analyses of class files name it. */
+    public static SourceSite lineAndCallee(SourceSite site) {
+        return new SourceSite("", site.line(), "", site.callee());
     }
 
     /** Counts that have nothing but this event. */

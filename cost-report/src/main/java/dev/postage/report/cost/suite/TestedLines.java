@@ -3,7 +3,9 @@ package dev.postage.report.cost.suite;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.code.LazyInitialisers;
+import dev.postage.report.cost.code.LogArguments;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.lines.LineCollector;
@@ -22,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Adds up what the lines of the main code cost in all rows of a suite that was counted with the agent option
@@ -33,6 +38,16 @@ public final class TestedLines {
 
     private static final MethodKey BACKGROUND = new MethodKey("", MethodWorkload.BACKGROUND, "");
 
+    /** A line leads in a test if it has one part in this many of the instructions, and {@link #MIN_LEADING_COST}. */
+    private static final int LEADING_SHARE = 5;
+
+    private static final int MIN_LEADING_COST = 200;
+    private static final int MIN_LEADS = 3;
+
+    /** By row, the one-time work: entries, and the names of methods whose own instructions are left out. */
+    private final Map<MethodKey, Set<Object>> oneTime = new HashMap<>();
+
+    private final Map<String, List<Entry>> byName;
     private final Map<MethodKey, MethodCode> main = new HashMap<>();
     private final Set<String> mainClasses = new HashSet<>();
     private final Map<MethodName, Entry> entries = new HashMap<>();
@@ -47,6 +62,8 @@ public final class TestedLines {
         final MethodKey method;
         final String name;
         final Optional<SourceSite> site;
+        final Map<MethodKey, Long> rows = new LinkedHashMap<>();
+        long runs;
         Sum line;
         Counts cost = Counts.ZERO;
 
@@ -55,6 +72,11 @@ public final class TestedLines {
             name = method.qualifiedName();
             site = SourceSite.in(raw.method().descriptor());
         }
+
+        void note(MethodKey row, InclusiveCost raw) {
+            rows.merge(row, raw.instructions(), Long::sum);
+            runs += raw.entries();
+        }
     }
 
     private static final class Sum {
@@ -62,6 +84,7 @@ public final class TestedLines {
         Optional<MethodKey> method = Optional.empty();
         long instructions;
         long objects;
+        int leads;
         long inRow;
         long inTopRow;
         String topRow = "";
@@ -76,24 +99,29 @@ public final class TestedLines {
      * @param wholeMethod whether the cost is that of a method's own instructions, in all of its lines
      * @param topRow the name of the test or endpoint in which it costs most
      * @param inTopRow its instructions there
+     * @param leadsIn in how many tests it is a main cost; empty if those are few
      */
-    public record Line(LineCost cost, long calls, boolean wholeMethod, String topRow, long inTopRow) {}
+    public record Line(
+            LineCost cost, long calls, boolean wholeMethod, String topRow, long inTopRow, Optional<Integer> leadsIn) {}
 
     public TestedLines(SuiteCost suite) {
         suite.code().methods().stream()
                 .filter(method -> !method.ofTests() && !method.key().name().equals(MethodCode.LIBRARY))
                 .forEach(method -> main.put(method.key(), method));
         main.keySet().forEach(method -> mainClasses.add(method.className()));
-        Map<MethodKey, Set<String>> oneTime = oneTimeMethods(suite);
+        suite.tests().forEach(row -> row.inclusive().forEach(raw -> entryOf(raw).note(row.method(), raw)));
+        suite.background().forEach(raw -> entryOf(raw).note(BACKGROUND, raw));
+        byName = entries.values().stream().collect(Collectors.groupingBy(entry -> entry.name));
+        LazyInitialisers lazy = new LazyInitialisers(suite.code().files().loaded(), byName.keySet());
+        lazy.blocks().forEach(block -> leaveOutIfOneTime(block, suite.jvms()));
         // a request inside a test has no costs of methods, because its work is in the test's
         suite.tests().stream()
                 .filter(row -> !row.inclusive().isEmpty())
                 .forEach(row -> add(
                         row.method(),
                         row.inclusive(),
-                        row.details().orElseThrow().uses(),
-                        oneTime.getOrDefault(row.method(), Set.of())));
-        addBackground(suite.background(), oneTime.getOrDefault(BACKGROUND, Set.of()));
+                        row.details().orElseThrow().uses()));
+        addBackground(suite.background());
     }
 
     /** Whether the counts have the costs of calls, which shows that they were made by line. */
@@ -107,38 +135,40 @@ public final class TestedLines {
         return entries.computeIfAbsent(raw.method(), any -> new Entry(raw));
     }
 
-    /** By row, the methods that a lazy initialiser ran there. It did its work in the row in which it cost most. */
-    private Map<MethodKey, Set<String>> oneTimeMethods(SuiteCost suite) {
-        LazyInitialisers lazy = new LazyInitialisers(suite.code().files().loaded().stream()
-                .filter(type -> !type.ofTests())
-                .toList());
-        Map<String, Map.Entry<MethodKey, InclusiveCost>> costliest = new HashMap<>();
-        Map<String, Long> calls = new HashMap<>();
-        Map<MethodKey, List<InclusiveCost>> rows = new LinkedHashMap<>();
-        suite.tests().forEach(row -> rows.put(row.method(), row.inclusive()));
-        rows.put(BACKGROUND, suite.background());
-        for (MethodKey row : rows.keySet()) {
-            for (InclusiveCost raw : rows.get(row)) {
-                Entry entry = entryOf(raw);
-                if (entry.site.isEmpty() && (lazy.setsIfMissing(entry.name) || lazy.sets(entry.name))) {
-                    calls.merge(entry.name, raw.entries(), Long::sum);
-                    costliest.merge(
-                            entry.name,
-                            Map.entry(row, raw),
-                            (one, other) -> one.getValue().instructions() < raw.instructions() ? other : one);
-                }
-            }
+    /** It must have run at most once in each JVM. If it makes no calls, it ran where its method cost most. */
+    private void leaveOutIfOneTime(LazyInitialisers.Block block, int jvms) {
+        List<Entry> all = byName.getOrDefault(block.method(), List.of());
+        List<Entry> calls = callsAt(block.sites(), all).toList();
+        Stream<Long> runs = callsAt(block.outsideLoops(), all).map(call -> call.runs);
+        // a callee may have other callers, so the rarest call shows how often and where the block ran
+        Optional<Entry> rarest = calls.stream().min(Comparator.comparingInt(call -> call.rows.size()));
+        if (runs.min(Long::compare).orElse(0L) > jvms || rarest.stream().anyMatch(call -> call.rows.size() > jvms)) {
+            return;
         }
-        Map<MethodKey, Set<String>> methods = new HashMap<>();
-        costliest.forEach((name, row) -> {
-            if (lazy.setsIfMissing(name) || calls.get(name) <= suite.jvms()) {
-                methods.computeIfAbsent(row.getKey(), any -> new HashSet<>()).addAll(lazy.reachedFrom(name));
-            }
-        });
-        return methods;
+        Set<Object> work = new HashSet<>(calls);
+        for (String callee : calls.isEmpty() ? Set.<String>of() : block.reached()) {
+            work.add(callee);
+            work.addAll(byName.getOrDefault(callee, List.of()));
+        }
+        work.addAll(block.outsideLoops().equals(block.sites()) ? Set.of() : Set.of(block.method()));
+        rarest.map(List::of).orElse(all).stream()
+                .flatMap(entry -> entry.rows.entrySet().stream())
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .map(Map.Entry::getKey)
+                .distinct()
+                .limit(jvms)
+                .map(row -> oneTime.computeIfAbsent(row, any -> new HashSet<>()))
+                .forEach(once -> once.addAll(work));
     }
 
-    private void addBackground(List<InclusiveCost> costs, Set<String> oneTime) {
+    /** A call of the project's own method has no entry, so that method stands for it. */
+    private Stream<Entry> callsAt(Set<SourceSite> sites, List<Entry> method) {
+        Predicate<Entry> wanted =
+                call -> call.site.stream().map(MethodCost::lineAndCallee).anyMatch(sites::contains);
+        return Stream.concat(method.stream().filter(wanted), sites.stream().flatMap(this::calleesAt));
+    }
+
+    private void addBackground(List<InclusiveCost> costs) {
         List<TestDetails.Use> own = costs.stream()
                 .filter(raw -> raw.events().containsKey(InclusiveCost.OWN))
                 .map(raw -> new TestDetails.Use(
@@ -149,14 +179,15 @@ public final class TestedLines {
                         new Counts(raw.events().get(InclusiveCost.OWN), 0, 0),
                         false))
                 .toList();
-        add(BACKGROUND, costs, own, oneTime);
+        add(BACKGROUND, costs, own);
     }
 
-    private void add(MethodKey row, List<InclusiveCost> costs, List<TestDetails.Use> uses, Set<String> oneTime) {
+    private void add(MethodKey row, List<InclusiveCost> costs, List<TestDetails.Use> uses) {
+        Set<Object> once = oneTime.getOrDefault(row, Set.of());
         Set<Sum> touched = new HashSet<>();
         for (InclusiveCost raw : costs) {
             Entry entry = entryOf(raw);
-            if (mainClasses.contains(raw.method().className()) && !oneTime.contains(entry.name)) {
+            if (mainClasses.contains(raw.method().className()) && !once.contains(entry)) {
                 entry.cost = entry.cost.plus(MethodCost.countsOf(raw));
                 if (entry.site.isPresent()) {
                     charge(lineOf(entry, raw.method()), raw.instructions(), raw.blocks(), touched);
@@ -164,12 +195,14 @@ public final class TestedLines {
             }
         }
         for (TestDetails.Use use : uses) {
-            if (main.containsKey(use.code()) && (oneTime.isEmpty() || !oneTime.contains(ownerOf(use.code())))) {
+            if (main.containsKey(use.code()) && (once.isEmpty() || !once.contains(ownerOf(use.code())))) {
                 Sum sum = ownInstructions.computeIfAbsent(use.code(), this::lineOf);
                 charge(sum, use.cost().instructions(), use.cost().blocks(), touched);
             }
         }
+        long total = touched.stream().mapToLong(sum -> sum.inRow).sum();
         for (Sum sum : touched) {
+            sum.leads += sum.inRow >= Math.max(MIN_LEADING_COST, total / LEADING_SHARE) ? 1 : 0;
             if (sum.inRow > sum.inTopRow) {
                 sum.inTopRow = sum.inRow;
                 sum.topRow = TestCost.nameOf(row);
@@ -235,7 +268,7 @@ public final class TestedLines {
         return new Line(
                 new LineCost(
                         place.className,
-                        place.method,
+                        LineCollector.steadyName(place.method),
                         place.file,
                         place.line,
                         top.flatMap(call -> call.site)
@@ -248,7 +281,8 @@ public final class TestedLines {
                         .orElse(0L),
                 place.wholeMethod,
                 sum.topRow,
-                sum.inTopRow);
+                sum.inTopRow,
+                Optional.of(sum.leads).filter(tests -> tests >= MIN_LEADS));
     }
 
     /** What each method cost with its callees, and each of its calls without the project's code, by stable key. */
@@ -263,5 +297,25 @@ public final class TestedLines {
                                 .orElseGet(() -> new MethodCost(entry.cost, Map.of())),
                         MethodCost::plus));
         return methods;
+    }
+
+    /** Adds the project's own calls in the arguments of loggers, which the agent leaves out, at their mean cost. */
+    public MethodCost withLogArguments(EditedMethod method, MethodCost cost) {
+        Map<SourceSite, Counts> added = new HashMap<>();
+        cost.sites().forEach((log, counts) -> {
+            List<MethodNode> code = log.callee().contains("Log") ? method.code() : List.of();
+            for (SourceSite site : LogArguments.find(code, MethodCost.lineAndCallee(log)::equals, each -> each)) {
+                Counts callee = calleesAt(site).map(entry -> entry.cost).reduce(Counts.ZERO, Counts::plus);
+                long calls = counts.extra(MethodCost.ENTRIES);
+                long mean = callee.instructions() / Math.max(1, Math.max(calls, callee.extra(MethodCost.ENTRIES)));
+                added.put(site, MethodCost.event(MethodCost.IN_CALLEE, calls * mean));
+            }
+        });
+        added.values().removeIf(counts -> counts.extra(MethodCost.IN_CALLEE) == 0);
+        return cost.plus(new MethodCost(Counts.ZERO, added));
+    }
+
+    private Stream<Entry> calleesAt(SourceSite site) {
+        return byName.getOrDefault(site.callee(), List.of()).stream().filter(entry -> entry.site.isEmpty());
     }
 }

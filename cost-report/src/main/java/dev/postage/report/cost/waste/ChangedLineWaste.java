@@ -3,15 +3,15 @@ package dev.postage.report.cost.waste;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.code.ListSearches;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +23,12 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
     /** The name in JSON of the finding that {@link #mocksInLoops} makes. */
     public static final String MOCK_IN_LOOP = "mock-in-loop";
 
+    private static final Pattern LOOK_UP =
+            Pattern.compile("Class\\w*#(forName|getClass)|.*#(loadClass|findClass|getBundle|loadLibrary)");
     private static final MethodKey PATTERN = new MethodKey("java.util.regex.Pattern", "<init>", "");
 
-    /** Returns the waste, given the {@code argumentLines} of {@link WasteRule#findIn}. */
-    public List<Waste> find(BiFunction<MethodKey, Integer, Set<Integer>> argumentLines) {
+    /** Returns the waste. */
+    public List<Waste> find() {
         List<OwnCall> calls = cost.sites().keySet().stream()
                 .sorted(Comparator.comparingInt(SourceSite::line).thenComparing(SourceSite::callee))
                 .map(this::call)
@@ -35,12 +37,12 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                 .filter(call -> !method.kept().contains(call.site().callee()))
                 .toList();
         Function<WasteRule, Stream<Occurrence>> matches = rule -> rule == WasteRule.ROUTINE_EXCEPTION
-                ? caughtExceptions(calls)
+                ? Stream.concat(caughtExceptions(calls), failedLookUps(calls))
                 : rule.occurrences(new WasteMatchers(
                         rule == WasteRule.REBUILT_OBJECT ? dropping : calls,
                         cost.total(),
                         cost.calls(),
-                        argumentLines));
+                        any -> method.code()));
         return Stream.of(WasteRule.values())
                 .flatMap(rule -> matches.apply(rule)
                         .filter(each -> isNew(rule, each) && matters(rule, each))
@@ -82,6 +84,19 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                                 && next.getValue().extra(MethodCost.ENTRIES) == runs);
     }
 
+    /** The changed lines that search a list for each element, which small tests cannot show by their cost. */
+    public Stream<Waste> listSearches() {
+        List<SourceSite> searches =
+                method.code().stream().flatMap(ListSearches::findIn).toList();
+        String problem = "searches a list for each element, which takes quadratic time";
+        return cost.sites().keySet().stream()
+                .filter(site -> method.changedLines().contains(site.line())
+                        && searches.contains(MethodCost.lineAndCallee(site)))
+                .sorted(Comparator.comparingInt(SourceSite::line))
+                .map(site -> call(site).place().with(problem, Counts.ZERO, Optional.empty()))
+                .map(line -> new Waste("list-search", line, "If the list can be long, use a set or a map."));
+    }
+
     /** Only totals are known below a call, whether it compiled a pattern, and perhaps what that took. */
     private OwnCall call(SourceSite site) {
         Counts counts = cost.sites().get(site);
@@ -99,7 +114,7 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
     /** Tests provoke errors on purpose, so only an exception that the method swallows in nearly every call counts. */
     private Stream<Occurrence> caughtExceptions(List<OwnCall> calls) {
         return calls.stream()
-                .filter(call -> call.inclusive().extra("exceptions.frames") > 0)
+                .filter(call -> call.inclusive().extra("exceptions.frames") > 0 && !call.calls(LOOK_UP))
                 .map(call -> new Occurrence(
                         call.place(),
                         "throws and catches an exception",
@@ -108,6 +123,15 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                                 - cost.total().extra(InclusiveCost.THROWN),
                         call.inclusive()))
                 .filter(each -> 10 * each.times() >= 9 * cost.calls());
+    }
+
+    /** The agent counts the search as class loading, so its cost is unknown. */
+    private static Stream<Occurrence> failedLookUps(List<OwnCall> calls) {
+        String remedy = "Look it up once, and remember that it is missing.";
+        return calls.stream()
+                .filter(call -> call.calls(LOOK_UP) && call.runs() >= WasteMatchers.MIN_REPEATS)
+                .filter(call -> 10 * call.inclusive().extra(InclusiveCost.THROWN) >= 9 * call.runs())
+                .map(call -> new Occurrence(call.place(), "makes a failing look-up", remedy, call.runs(), Counts.ZERO));
     }
 
     /** A new loop may repeat an old line. */

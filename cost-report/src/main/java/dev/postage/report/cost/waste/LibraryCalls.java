@@ -1,5 +1,7 @@
 package dev.postage.report.cost.waste;
 
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.code.LogArguments;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
@@ -8,52 +10,94 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Follows the expensive calls of a program into its libraries. Counts are totals of all messages.
  *
  * @param jars gives the file name of the jar with a class; empty for the JDK and for generated classes
  */
-public record LibraryCalls(CallTree tree, Function<String, Optional<String>> jars) {
+public record LibraryCalls(
+        CallTree tree, Function<String, Optional<String>> jars, Function<MethodKey, List<MethodNode>> code) {
 
-    /** A line is followed if one of its calls has one part in this many of the cost. */
+    /** A line is followed if its calls have one part in this many of the cost. */
     private static final int MIN_CALL_SHARE = 4;
 
     /** The user cannot edit a library, so its waste must have one part in this many of the instructions or time. */
     private static final int MIN_WASTE_SHARE = 10;
 
+    private static final int MIN_BUFFER_BYTES = 4096;
+
+    /** A library's calls are not counted, so a disabled logger is one that costs few times its first method. */
+    private static final int MAX_DISABLED_FACTOR = 15;
+
+    private static final Predicate<String> LOGS = WasteMatchers.LOGGING.asMatchPredicate();
     private static final String REMEDY = "Try a newer release, or tell its maintainers.";
 
     /** For each line whose cost goes into a library, by its position, the method and jar that most of that is in. */
-    public Map<String, String> hotSpots() {
-        long total = tree.total().instructions();
+    public Map<String, String> hotSpots(long messages) {
+        Counts total = tree.total();
+        Map<String, List<OwnCall.Frame>> lines = new HashMap<>();
+        OwnCall.in(tree)
+                .forEach(call -> lines.computeIfAbsent(call.place().position(), any -> new ArrayList<>())
+                        .addAll(call.frames()));
         Map<String, String> spots = new HashMap<>();
-        for (OwnCall call : OwnCall.in(tree)) {
-            long cost = call.cost().instructions();
-            if (MIN_CALL_SHARE * cost >= total) {
-                call.frames().stream()
-                        .filter(frame ->
-                                frame.depth() > 1 && 2 * frame.inclusive().instructions() > cost)
-                        .flatMap(frame -> describe(frame).stream())
-                        .reduce((outer, inner) -> inner)
-                        .ifPresent(spot -> spots.put(call.place().position(), spot));
-            }
-        }
+        lines.forEach((line, frames) -> {
+            mostOf(frames, 2, Counts::instructions, total.instructions() / MIN_CALL_SHARE)
+                    .ifPresent(spot -> spots.put(line, spot.getKey()));
+            long least = Math.max(total.bytes() / MIN_CALL_SHARE, MIN_BUFFER_BYTES * messages);
+            mostOf(frames, 1, own -> own.bytes() >= 1024 * own.blocks() ? own.bytes() : 0, least)
+                    .map(spot -> spot.getKey() + ", which allocates " + spot.getValue() / messages / 1024
+                            + " KB of buffers per message")
+                    .ifPresent(spot -> spots.merge(
+                            line, spot, (work, bytes) -> bytes.startsWith(work) ? bytes : work + " and " + bytes));
+        });
         return spots;
     }
 
-    /** The objects that libraries keep building, and the exceptions that they keep throwing far below the call. */
+    /** Of the library methods that have most of a cost on all paths, the one that leaves least to the others. */
+    private Optional<Map.Entry<String, Long>> mostOf(
+            List<OwnCall.Frame> frames, int minDepth, ToLongFunction<Counts> metric, long least) {
+        long cost = frames.stream().map(OwnCall.Frame::self).mapToLong(metric).sum();
+        Map<List<MethodKey>, Long> paths = new HashMap<>();
+        List<MethodKey> stack = new ArrayList<>();
+        for (OwnCall.Frame frame : cost < least ? List.<OwnCall.Frame>of() : frames) {
+            stack.subList(frame.depth(), stack.size()).clear();
+            stack.add(frame.method());
+            paths.merge(stack.stream().skip(minDepth).toList(), metric.applyAsLong(frame.self()), Long::sum);
+        }
+        Map<MethodKey, Long> large = new HashMap<>();
+        paths.forEach((path, own) -> Set.copyOf(path).forEach(method -> large.merge(method, own, Long::sum)));
+        large.values().removeIf(sum -> 2 * sum <= cost);
+        large.keySet().removeIf(method -> describe(method).isEmpty());
+        Map<MethodKey, Long> kept = new TreeMap<>();
+        paths.forEach((path, own) -> path.stream()
+                .filter(large::containsKey)
+                .reduce((outer, inner) -> inner)
+                .ifPresent(method -> kept.merge(method, own, Long::sum)));
+        return kept.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(top -> Map.entry(describe(top.getKey()).orElseThrow(), top.getValue()));
+    }
+
+    /** The objects that libraries keep building, their deep exceptions, and their unused log arguments. */
     public List<Waste> waste() {
-        List<OwnCall> calls = OwnCall.in(tree);
+        WasteMatchers own = new WasteMatchers(OwnCall.in(tree), tree.total(), 1, code);
+        List<OwnCall> calls = own.withoutLogArguments().calls();
         Set<Reusable> finished = calls.stream()
                 .flatMap(call -> Reusable.builtIn(call.site().callee()).stream())
                 .collect(Collectors.toCollection(HashSet::new));
@@ -69,18 +113,28 @@ public record LibraryCalls(CallTree tree, Function<String, Optional<String>> jar
                 frame -> kinds.computeIfAbsent(frame.method(), method -> Reusable.builtIn(method.qualifiedName()));
         Map<List<Object>, Waste> sums = new LinkedHashMap<>();
         for (OwnCall call : others) {
-            List<Waste> found = new ArrayList<>(exceptions(call));
-            for (OwnCall.Frame frame : call.outermost(each -> kindOf.apply(each).isPresent())) {
-                Reusable kind = kindOf.apply(frame).orElseThrow();
-                Counts building = kind.costOf(call.below(frame));
-                // a one-time object can leave a trace in a steady cost that varies
-                if (building.instructions() > 0) {
-                    inLibrary(
-                                    WasteRule.REBUILT_OBJECT,
-                                    call,
-                                    frame,
-                                    kind.problem(),
-                                    building.plus(firstUses.apply(kind)))
+            List<Waste> found = new ArrayList<>();
+            Set<OwnCall.Frame> logged = logArguments(call);
+            // only the outermost waste counts, because its saving includes the rest
+            for (OwnCall.Frame frame : call.outermost(each ->
+                    logged.contains(each) || kindOf.apply(each).isPresent() || WasteMatchers.createsException(each))) {
+                if (logged.contains(frame)) {
+                    String problem = "computes an argument for a disabled logger";
+                    inLibrary(WasteRule.UNUSED_LOG_MESSAGE, call, frame, problem, frame.inclusive())
+                            .ifPresent(found::add);
+                } else if (kindOf.apply(frame).isPresent()) {
+                    Reusable kind = kindOf.apply(frame).orElseThrow();
+                    Counts building = kind.costOf(call.below(frame));
+                    // a one-time object can leave a trace in a steady cost that varies
+                    if (building.instructions() > 0) {
+                        Counts cost = building.plus(firstUses.apply(kind));
+                        inLibrary(WasteRule.REBUILT_OBJECT, call, frame, kind.problem(), cost)
+                                .ifPresent(found::add);
+                    }
+                } else if (frame.depth() > WasteMatchers.MAX_THROW_DEPTH) {
+                    String problem = "throws "
+                            + SourceNames.withoutPackage(frame.method().className());
+                    inLibrary(WasteRule.ROUTINE_EXCEPTION, call, frame, problem, frame.inclusive())
                             .ifPresent(found::add);
                 }
             }
@@ -102,23 +156,36 @@ public record LibraryCalls(CallTree tree, Function<String, Optional<String>> jar
                 || (time > 0 && MIN_WASTE_SHARE * part.extra(TimeEstimate.LABEL) >= time);
     }
 
-    private List<Waste> exceptions(OwnCall call) {
-        return call.outermost(WasteMatchers::createsException).stream()
-                .filter(frame -> frame.depth() > WasteMatchers.MAX_THROW_DEPTH)
-                .flatMap(frame -> inLibrary(
-                        WasteRule.ROUTINE_EXCEPTION,
-                        call,
-                        frame,
-                        "throws " + SourceNames.withoutPackage(frame.method().className()),
-                        frame.inclusive())
-                        .stream())
-                .toList();
+    /** A library's calls have no lines, so they are matched by the names of their methods. */
+    private Set<OwnCall.Frame> logArguments(OwnCall call) {
+        Set<OwnCall.Frame> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (OwnCall.Frame log :
+                call.outermost(frame -> LOGS.test(frame.method().qualifiedName()))) {
+            long cost = log.inclusive().instructions();
+            if (log.depth() > 1 && cost <= MAX_DISABLED_FACTOR * log.self().instructions()) {
+                OwnCall.Frame caller = call.callersOf(log).get(0);
+                Set<String> names = LogArguments.find(
+                        code.apply(caller.method()),
+                        site -> site.callee().endsWith("#" + log.method().name()) && LOGS.test(site.callee()),
+                        site -> calledAs(site.callee()));
+                call.below(caller).outermost(frame -> frame.depth() > caller.depth()).stream()
+                        .filter(frame -> names.contains(calledAs(frame.method().qualifiedName())))
+                        .forEach(found::add);
+            }
+        }
+        return found;
+    }
+
+    private static String calledAs(String method) {
+        return method.matches("java.lang.(invoke.|StringConcat).*")
+                ? SourceSite.CONCATENATION
+                : method.substring(method.indexOf('#') + 1);
     }
 
     /** Empty unless a library's method leads to the frame. */
     private Optional<Waste> inLibrary(WasteRule rule, OwnCall call, OwnCall.Frame frame, String problem, Counts cost) {
         return call.callersOf(frame).stream()
-                .flatMap(caller -> describe(caller).stream())
+                .flatMap(caller -> describe(caller.method()).stream())
                 .findFirst()
                 .map(method -> new Waste(
                         rule.id(),
@@ -130,10 +197,10 @@ public record LibraryCalls(CallTree tree, Function<String, Optional<String>> jar
                         REMEDY));
     }
 
-    private Optional<String> describe(OwnCall.Frame frame) {
-        String type = frame.method().className();
+    private Optional<String> describe(MethodKey method) {
+        String type = method.className();
         return jars.apply(type)
-                .map(jar -> SourceNames.withoutPackage(type) + "."
-                        + LineCollector.sourceName(frame.method().name()) + " (" + jar + ")");
+                .map(jar -> SourceNames.withoutPackage(type) + "." + LineCollector.steadyName(method.name()) + " ("
+                        + jar + ")");
     }
 }

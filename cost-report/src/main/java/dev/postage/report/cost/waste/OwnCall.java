@@ -146,7 +146,7 @@ record OwnCall(
     LineCost place() {
         return new LineCost(
                 method.className(),
-                LineCollector.sourceName(method.name()),
+                LineCollector.steadyName(method.name()),
                 site.file(),
                 site.line(),
                 "",

@@ -148,7 +148,7 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
 
     /**
      * The calls that build one. They share the cost of configuring such objects and of their first uses, in proportion
-     * to how often they run.
+     * to how often they run. The configuring calls are removed from {@code all}, so that no other kind counts them.
      */
     Stream<Occurrence> builtBy(List<OwnCall> all) {
         List<OwnCall> builders = all.stream()
@@ -167,6 +167,7 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
                                 .filter(call -> configuresOneOf(builders, call))
                                 .map(OwnCall::cost))
                 .reduce(Counts.ZERO, Counts::plus);
+        all.removeIf(call -> configuresOneOf(builders, call));
         return builders.stream().map(call -> {
             Counts cost = costOf(call);
             Counts share = later.map(value -> Math.round((double) value * call.runs() / built));
@@ -178,6 +179,8 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
     private boolean configuresOneOf(List<OwnCall> builders, OwnCall call) {
         String[] called = call.site().callee().split("#", 2);
         return part.isEmpty()
+                // a setting that fails has advice of its own
+                && call.inclusive().extra("exceptions.frames") == 0
                 && called.length == 2
                 && SETTING.matcher(called[1]).matches()
                 && builders.stream()

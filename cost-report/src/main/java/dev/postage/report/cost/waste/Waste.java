@@ -27,7 +27,7 @@ public record Waste(String rule, LineCost line, String remedy) {
 
     /** Whether its counts are what the remedy saves. Batching saves round trips, but not the work for each item. */
     public boolean hasKnownSaving() {
-        return !rule.equals(WasteRule.CALL_IN_LOOP.id());
+        return !rule.equals(WasteRule.CALL_IN_LOOP.id()) && !line.counts().equals(Counts.ZERO);
     }
 
     /**

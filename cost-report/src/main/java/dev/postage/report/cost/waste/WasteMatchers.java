@@ -1,23 +1,29 @@
 package dev.postage.report.cost.waste;
 
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.code.LogArguments;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.runs.TimeEstimate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Matches each {@link WasteRule} against the calls of one tree. Counts are totals of all messages. */
-record WasteMatchers(
-        List<OwnCall> calls, Counts total, long messages, BiFunction<MethodKey, Integer, Set<Integer>> argumentLines) {
+record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<MethodKey, List<MethodNode>> code) {
     static final int MIN_REPEATS = 3;
     static final int TINY_BYTES = 128;
 
@@ -33,16 +39,16 @@ record WasteMatchers(
     private static final Pattern THROWABLE = Pattern.compile(".*(Exception|Error|Throwable)");
     private static final Pattern FACTORY_SETTING = Pattern.compile(".*Factory#set.+");
     private static final Pattern BATCH = Pattern.compile(".*#(.*[bB]atch.*|flush|next)");
-    private static final Pattern LOGGING =
-            Pattern.compile(".*Log(ger)?#(trace|debug|info|warn|fine|finer|finest|config|log)[fv]?");
+    static final Pattern LOGGING =
+            Pattern.compile(".*Log(ger)?(Adapter)?#(trace|debug|info|warn|fine|finer|finest|config|log)[fv]?");
     private static final Pattern FORMATTING =
-            Pattern.compile("concat|StringBu(ild|ff)er#.*|String#valueOf|.*#(format|formatted|join|toJson|\\w*(to|To"
-                    + "|As)\\w*String)(\\$default)?");
+            Pattern.compile("concat|StringBu(ild|ff)er#.*|String#(valueOf|format|formatted)");
     private static final Pattern RAW_IO =
             Pattern.compile("java\\.n?io\\..*#(read|write|print|append|flush|format|newLine)\\w*");
 
     Stream<Occurrence> rebuiltObjects() {
-        return Reusable.ALL.stream().flatMap(kind -> kind.builtBy(calls));
+        List<OwnCall> unclaimed = new ArrayList<>(calls);
+        return Reusable.ALL.stream().flatMap(kind -> kind.builtBy(unclaimed));
     }
 
     Stream<Occurrence> exceptions() {
@@ -123,29 +129,46 @@ record WasteMatchers(
     }
 
     Stream<Occurrence> unusedLogMessages() {
-        return byInvocation(calls.stream())
-                .flatMap(invocation -> invocation.stream()
-                        .filter(log -> log.calls(LOGGING)
-                                && log.inclusive().instructions() <= MAX_DISABLED_INSTRUCTIONS * log.runs())
-                        // the program's own logger may be that cheap even when it keeps the message
-                        .filter(log ->
-                                log.inclusive().instructions() == log.cost().instructions())
-                        .map(log -> unusedMessage(log, invocation)));
+        return disabledLogs().map(log -> {
+            List<OwnCall> arguments = argumentsOf(log).toList();
+            Counts cost = arguments.stream().map(WasteMatchers::withCallees).reduce(Counts.ZERO, Counts::plus);
+            boolean formats = arguments.stream()
+                    .allMatch(call ->
+                            call.calls(FORMATTING) || 4 * withCallees(call).instructions() < cost.instructions());
+            String problem = (formats ? "formats text" : "computes an argument") + " for a disabled logger";
+            String remedy = formats ? "Let the logger format it, or check the level first." : "Check the level first.";
+            String overlap = cost.extra(MethodCost.IN_CALLEE) > 0 ? " That includes any saving in the callee." : "";
+            return new Occurrence(log.place(), problem, remedy + overlap, log.runs(), cost);
+        });
     }
 
-    private Occurrence unusedMessage(OwnCall log, List<OwnCall> invocation) {
-        Set<Integer> lines = argumentLines.apply(log.method(), log.site().line());
-        Counts cost = invocation.stream()
-                .filter(call ->
-                        call.calls(FORMATTING) && lines.contains(call.site().line()))
-                .map(OwnCall::inclusive)
-                .reduce(Counts.ZERO, Counts::plus);
-        return new Occurrence(
-                log.place(),
-                "formats text for a disabled logger",
-                "Use placeholders, or check the level first.",
-                log.runs(),
-                cost);
+    /** Leaves out the work that the advice on logging already saves. */
+    WasteMatchers withoutLogArguments() {
+        Set<OwnCall> saved = Collections.newSetFromMap(new IdentityHashMap<>());
+        disabledLogs().flatMap(this::argumentsOf).forEach(saved::add);
+        calls.forEach(call -> call.caller().filter(saved::contains).ifPresent(caller -> saved.add(call)));
+        return new WasteMatchers(
+                calls.stream().filter(call -> !saved.contains(call)).toList(), total, messages, code);
+    }
+
+    private Stream<OwnCall> disabledLogs() {
+        return calls.stream()
+                .filter(log ->
+                        log.calls(LOGGING) && withCallees(log).instructions() <= MAX_DISABLED_INSTRUCTIONS * log.runs())
+                // the program's own logger may be that cheap even when it keeps the message
+                .filter(log -> log.inclusive().instructions() == log.cost().instructions());
+    }
+
+    private Stream<OwnCall> argumentsOf(OwnCall log) {
+        Set<SourceSite> sites =
+                LogArguments.find(code.apply(log.method()), MethodCost.lineAndCallee(log.site())::equals, site -> site);
+        return calls.stream()
+                .filter(call -> call.parent() == log.parent() && call.method().equals(log.method()))
+                .filter(call -> sites.contains(MethodCost.lineAndCallee(call.site())));
+    }
+
+    private static Counts withCallees(OwnCall call) {
+        return call.inclusive().plus(new Counts(call.inclusive().extra(MethodCost.IN_CALLEE), 0, 0));
     }
 
     Stream<Occurrence> unbufferedIo() {

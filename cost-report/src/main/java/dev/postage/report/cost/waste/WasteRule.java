@@ -7,11 +7,10 @@ import dev.postage.report.runs.TimeEstimate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.objectweb.asm.tree.MethodNode;
 
 /** The kinds of waste. The manual's table is generated from this one. */
 public enum WasteRule {
@@ -32,7 +31,7 @@ public enum WasteRule {
             WasteMatchers::callsInLoops),
     UNUSED_LOG_MESSAGE(
             "unused-log-message",
-            "Your code formats a message for a logger that discards it.",
+            "Your code computes a message or an argument for a logger that discards it.",
             WasteMatchers::unusedLogMessages),
     UNBUFFERED_IO(
             "unbuffered-io",
@@ -63,17 +62,17 @@ public enum WasteRule {
      *
      * @param tree the steady cost, counted with the agent's option {@code lines}
      * @param messages how many the tree covers; at least 1
-     * @param argumentLines the lines of a method that compute the arguments of the calls in one of its lines
+     * @param code looks up the instructions of a method
      */
-    public static List<Waste> findIn(
-            CallTree tree, long messages, BiFunction<MethodKey, Integer, Set<Integer>> argumentLines) {
-        WasteMatchers matchers = new WasteMatchers(OwnCall.in(tree), tree.total(), messages, argumentLines);
+    public static List<Waste> findIn(CallTree tree, long messages, Function<MethodKey, List<MethodNode>> code) {
+        WasteMatchers matchers = new WasteMatchers(OwnCall.in(tree), tree.total(), messages, code);
         return Stream.of(values()).flatMap(rule -> rule.find(matchers)).toList();
     }
 
     Stream<Occurrence> occurrences(WasteMatchers tree) {
         Map<List<Object>, Occurrence> sums = new LinkedHashMap<>();
-        matcher.apply(tree).forEach(each -> sums.merge(each.key(), each, Occurrence::plus));
+        matcher.apply(this == UNUSED_LOG_MESSAGE ? tree : tree.withoutLogArguments())
+                .forEach(each -> sums.merge(each.key(), each, Occurrence::plus));
         return sums.values().stream();
     }
 

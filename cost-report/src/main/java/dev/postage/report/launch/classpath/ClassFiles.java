@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Looks up class files on a class path; anything unreadable counts as absent. Callers ask for thousands of classes, so
@@ -34,6 +35,14 @@ public final class ClassFiles implements Function<String, Set<MethodKey>> {
     @Override
     public Set<MethodKey> apply(String className) {
         return find(className).map(MethodReferences::in).orElse(Set.of());
+    }
+
+    /** The instructions of a method; none if it is not found. */
+    public List<MethodNode> codeOf(MethodKey method) {
+        return find(method.className()).stream()
+                .flatMap(file -> FieldWriters.parse(file).methods.stream())
+                .filter(each -> method.equals(MethodKey.normalised(method.className(), each.name, each.desc)))
+                .toList();
     }
 
     /** The class file for a binary name. */

@@ -47,11 +47,25 @@ public record SuiteLineSearch(
         long total = all.stream()
                 .mapToLong(line -> line.cost().counts().instructions())
                 .sum();
-        List<Waste> advice = advice(suite, tested.methods(), all, total);
+        Set<String> leading = all.stream()
+                .filter(line -> line.leadsIn().isPresent())
+                .sorted(Comparator.comparingInt(line -> -line.leadsIn().orElseThrow()))
+                .limit(MAX_LINES)
+                .map(line -> line.cost().position())
+                .collect(Collectors.toSet());
+        List<Waste> advice = advice(suite, tested, all)
+                .filter(waste -> !waste.hasKnownSaving()
+                        || leading.contains(waste.line().position())
+                        || MIN_SHARE * waste.line().counts().instructions() >= total)
+                .map(waste -> waste.with(waste.line().counts().retaining(MethodCost.OPERATIONS)))
+                .sorted(Comparator.comparingLong(waste -> -waste.line().counts().instructions()))
+                .limit(MAX_LINES)
+                .toList();
         Set<String> advised =
                 advice.stream().map(waste -> waste.line().position()).collect(Collectors.toSet());
         List<Line> shown = IntStream.range(0, all.size())
                 .filter(rank -> rank < MAX_LINES
+                        || leading.contains(all.get(rank).cost().position())
                         || advised.contains(all.get(rank).cost().position()))
                 .mapToObj(all::get)
                 .toList();
@@ -66,7 +80,8 @@ public record SuiteLineSearch(
     }
 
     /** Compared with an empty project, every line is a changed one. */
-    private List<Waste> advice(SuiteCost suite, Map<MethodKey, MethodCost> costs, List<Line> lines, long total) {
+    private Stream<Waste> advice(SuiteCost suite, TestedLines tested, List<Line> lines) {
+        Map<MethodKey, MethodCost> costs = tested.methods();
         Set<String> classes =
                 lines.stream().map(line -> line.cost().className()).collect(Collectors.toSet());
         List<CompiledClass> compiled = suite.code().files().loaded().stream()
@@ -75,15 +90,9 @@ public record SuiteLineSearch(
         return BuiltCode.of(Map.of()).editsIn(Map.of("", compiled)).methods().values().stream()
                 .filter(method ->
                         costs.getOrDefault(method.key(), MethodCost.NONE).calls() > 0)
-                .flatMap(method ->
-                        search.in(new ChangedLineWaste(method, costs.get(method.key()), Counts.ZERO)).stream())
-                .filter(waste -> !waste.hasKnownSaving()
-                        || MIN_SHARE * waste.line().counts().instructions() >= total)
-                .filter(waste -> noAdvice.stream().noneMatch(waste::isAt))
-                .map(waste -> waste.with(waste.line().counts().retaining(MethodCost.OPERATIONS)))
-                .sorted(Comparator.comparingLong(waste -> -waste.line().counts().instructions()))
-                .limit(MAX_LINES)
-                .toList();
+                .map(it -> new ChangedLineWaste(it, tested.withLogArguments(it, costs.get(it.key())), Counts.ZERO))
+                .flatMap(method -> search.in(method).stream())
+                .filter(waste -> noAdvice.stream().noneMatch(waste::isAt));
     }
 
     private MethodLines around(LineCost place, List<Line> all) {

@@ -38,6 +38,10 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
     /** So many of them may be there for their advice alone. */
     private static final int USUAL_ADVICE = 4;
 
+    /** So many may be added because they lead in many tests. */
+    private static final int USUAL_LEADERS = 3;
+
+    private static final int SMALL_PERCENT = 10;
     private static final int USUAL_STATEMENTS = 3;
 
     /** A statement is listed if one run of a test or endpoint executes it this often. */
@@ -74,6 +78,12 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                 .numbers("share", "calls", "per call")
                 .text(page ? new String[] {"line"} : new String[] {"line", "main cost"});
         shown.forEach(line -> addRows(table, line, page));
+        lines.costliest().stream()
+                .filter(line -> line.leadsIn().isPresent())
+                .sorted(Comparator.comparingInt(line -> -line.leadsIn().orElseThrow()))
+                .filter(line -> !shown.contains(line))
+                .limit(USUAL_LEADERS)
+                .forEach(line -> addRows(table, line, page));
         return new Content()
                 .labelled(ExpensiveLines.TITLE + " in the tests" + ExpensiveLines.order(!advised.isEmpty()), table)
                 .explanation("Shares are of what your main code does in the tests, without one-time work."
@@ -105,7 +115,9 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                 .filter(waste -> lineOf(waste).equals(Optional.of(line)))
                 .forEach(waste -> remarks.addAll(Savings.sentences(waste, new Counts(lines.instructions(), 0, 0))));
         Tone tone = remarks.isEmpty() ? Tone.FAINT : Tone.WARNING;
-        if (2 * line.inTopRow() > instructions && suite.tests().size() > 1) {
+        if (line.leadsIn().isPresent() && percent < SMALL_PERCENT) {
+            remarks.add("A main cost in " + Numbers.whole(line.leadsIn().orElseThrow()) + " tests.");
+        } else if (2 * line.inTopRow() > instructions && suite.tests().size() > 1) {
             remarks.add((line.inTopRow() == instructions ? "Only in " : "Mostly in ")
                     + ShortNames.withoutPackage(line.topRow()) + ".");
         }

@@ -1,0 +1,63 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.agent.counts.SourceSite;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Finds the calls whose results go to a logger and nowhere else. */
+public final class LogArguments {
+    private static final String COMMAND = "(add|put|set|remove|poll|take|pop|next|read|save|store|insert|update|delete"
+            + "|execute|run|send|publish|submit|process|handle|increment|getAnd|getLog(ger)?)([A-Z].*)?";
+
+    private LogArguments() {}
+
+    /** The keys of the calls that only serve these loggers. A key that another call has too is left out. */
+    public static <K> Set<K> find(List<MethodNode> code, Predicate<SourceSite> logs, Function<SourceSite, K> key) {
+        Set<K> found = new HashSet<>();
+        Set<K> others = new HashSet<>();
+        for (MethodNode method : code) {
+            ValueFlow flow = new ValueFlow(method);
+            Set<AbstractInsnNode> logged = onlyFor(flow.where(each -> logs.test(ValueFlow.siteOf(each))), flow);
+            flow.code.forEach(each -> (logged.contains(each) ? found : others).add(key.apply(ValueFlow.siteOf(each))));
+        }
+        found.removeAll(others);
+        return found;
+    }
+
+    private static Set<AbstractInsnNode> onlyFor(List<AbstractInsnNode> logs, ValueFlow flow) {
+        List<AbstractInsnNode> fillers = flow.where(LogArguments::fillsOperand);
+        Function<AbstractInsnNode, Stream<AbstractInsnNode>> parts = value -> Stream.concat(
+                flow.inputs(value),
+                fillers.stream().filter(each -> flow.operand(each, 0).contains(value)));
+        Set<AbstractInsnNode> logged = ValueFlow.closure(logs, parts);
+        List<AbstractInsnNode> needed = flow.where(each -> !logged.contains(each));
+        logged.stream().filter(LogArguments::isNeeded).forEach(needed::add);
+        logged.removeAll(ValueFlow.closure(needed, parts));
+        logs.forEach(logged::remove);
+        return logged;
+    }
+
+    private static boolean fillsOperand(AbstractInsnNode each) {
+        return each.getOpcode() == Opcodes.AASTORE
+                || (each instanceof MethodInsnNode call && (call.name.equals("<init>") || call.name.equals("append")));
+    }
+
+    /** A statement of its own is there for its effect, unless it makes text. Parameters and fields outlive the call. */
+    private static boolean isNeeded(AbstractInsnNode each) {
+        if (each instanceof MethodInsnNode call) {
+            AbstractInsnNode result = call.getNext().getOpcode() == Opcodes.CHECKCAST ? call.getNext() : call;
+            int next = result.getNext().getOpcode();
+            boolean text = call.desc.endsWith("/String;") || call.owner.matches("java/(lang/StringB|util/stream/).*");
+            return call.name.matches(COMMAND) || (next >= Opcodes.ISTORE && next <= Opcodes.ASTORE && !text);
+        }
+        return Set.of(Opcodes.NOP, Opcodes.GETFIELD, Opcodes.GETSTATIC).contains(each.getOpcode());
+    }
+}
