@@ -1,0 +1,168 @@
+package dev.postage.report.cost.suite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.code.BuiltCode;
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.MainResources;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.ProjectFiles;
+import dev.postage.report.cost.waste.ChangedLineWaste;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.sample.Sources;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class TestedLinesTest {
+    private final List<TestCost> tests = new ArrayList<>();
+    private List<CompiledClass> classes = List.of();
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    if (kept == null) kept = build();                 | 1 | 2 | false
+    if (null == kept) kept = build();                 | 1 | 2 | false
+    if (Objects.nonNull(kept)) return; kept = build(); | 1 | 2 | false
+    if (!ready()) kept = build();                     | 1 | 2 | false
+    if (map.isEmpty()) map.put(1, build());           | 1 | 2 | false
+    if (done.compareAndSet(false, true)) build();     | 1 | 2 | false
+    map.computeIfAbsent(1, key -> build());           | 1 | 2 | false
+    if (kept == null) kept = build();                 | 1 | 1 | true
+    if (kept == null) kept = build(); kept = null;    | 9 | 2 | true
+    if (kept == null) build();                        | 1 | 2 | true
+    if (own == null) own = build();                   | 1 | 2 | true
+    """)
+    void leavesOutWhatFillsAStaticFieldOnceInEachJvm(String body, int builds, int jvms, boolean listed)
+            throws IOException {
+        for (int i = 0; i < 2; i++) {
+            test(
+                    method("run", 9),
+                    method("ready", 9),
+                    method("build", builds),
+                    call("build", builds, 9000),
+                    call("run", 9, 500));
+        }
+        List<String> methods = count(body, jvms).lines().stream()
+                .map(line -> line.cost().method())
+                .toList();
+        assertThat(methods).isEqualTo(listed ? List.of("build", "run") : List.of("run"));
+    }
+
+    @Test
+    void countsTheTestsInWhichALineLeads() throws IOException {
+        test(call("build", 1, 9_000_000), call("run", 1, 500));
+        for (int i = 0; i < 3; i++) {
+            test(call("run", 1, 500));
+        }
+        assertThat(count("", 1).lines())
+                .map(line -> line.cost().method() + " " + line.leadsIn().orElse(0))
+                .containsExactly("build 0", "run 3");
+    }
+
+    @Test
+    void doesNotCallALambdaAStaticInitialiser() throws IOException {
+        test(call("<clinit>", 50, 5000));
+        assertThat(count("", 1).lines().get(0).cost().position()).isEqualTo("Till.lambda$static(Till.java:1)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 10, 1", "10, 5, 0", "1, 1, 0"})
+    void advisesOnALookUpThatKeepsFailing(long runs, long thrown, int findings) throws IOException {
+        test(
+                method("run", runs),
+                new InclusiveCost(
+                        site("run", "java.lang.Class#forName"), runs, 20, 0, Map.of(InclusiveCost.THROWN, thrown)));
+        assertThat(advice(count("", 1))).hasSize(findings);
+    }
+
+    @Test
+    void chargesALogArgumentItsShareOfTheProjectsOwnMethod() throws IOException {
+        test(
+                method("run", 5),
+                method("build", 10),
+                new InclusiveCost(site("run", "java.util.logging.Logger#fine"), 5, 100, 0, Map.of()));
+        assertThat(advice(count("log.fine(build());", 1)))
+                .map(waste -> waste.line().counts().instructions())
+                .containsExactly(5000L);
+    }
+
+    private List<Waste> advice(TestedLines lines) {
+        MethodKey run = new MethodKey("Till", "run", "()V");
+        var method =
+                BuiltCode.of(Map.of()).editsIn(Map.of("", classes)).methods().get(run);
+        return new ChangedLineWaste(
+                        method, lines.withLogArguments(method, lines.methods().get(run)), Counts.ZERO)
+                .find();
+    }
+
+    private TestedLines count(String body, int jvms) throws IOException {
+        String source = "import java.util.*; class Till { static Object kept; static Map<Integer, String> map;"
+                + " static java.util.concurrent.atomic.AtomicBoolean done; java.util.logging.Logger log; Object own;"
+                + " boolean ready() { return kept != null; } String build() { return null; }"
+                + " void run() {" + body + "} }";
+        byte[] bytes = Sources.classFiles(folder, "Till", source).get(0);
+        classes = List.of(CompiledClass.of(bytes, false).orElseThrow());
+        ProjectFiles files = new ProjectFiles(classes, classes, Map.of(), Set.of(), MainResources.UNKNOWN);
+        MethodKey key = new MethodKey("Till", "run", "()V");
+        MethodCode run =
+                new MethodCode(key, "Till.java", false, "", List.of(), Set.of(), Set.of(), false, Optional.empty());
+        ProjectCode code = new ProjectCode(List.of(run), Map.of(), Map.of(), files);
+        return new TestedLines(new SuiteCost(
+                jvms,
+                null,
+                List.of(),
+                tests,
+                CallTree.EMPTY,
+                0,
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                code,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of()));
+    }
+
+    private void test(InclusiveCost... costs) {
+        MethodKey key = new MethodKey("TillTest", "test" + tests.size(), "()V");
+        TestDetails details = new TestDetails(Counts.ZERO, Counts.ZERO, List.of(), 0, false, List.of(costs));
+        tests.add(new TestCost(
+                key, key.name(), 0, RunCosts.NONE, Optional.empty(), Optional.of(details), RowDetails.TEST));
+    }
+
+    private static InclusiveCost method(String name, long runs) {
+        return new InclusiveCost(new MethodName("Till", name, "()V"), runs, 10_000, 0, Map.of());
+    }
+
+    private static InclusiveCost call(String method, long runs, long instructions) {
+        return new InclusiveCost(site(method, "java.lang.String#split"), runs, instructions, 0, Map.of());
+    }
+
+    private static MethodName site(String method, String callee) {
+        return new MethodName("Till", method, new SourceSite("Till.java", 1, "", callee).appendTo("()V"));
+    }
+}
