@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param points one element for each of {@link RawCounts#points()}, in the same order
  * @param setUps the methods around each test that ran main code
- * @param background the main code's methods on the threads that worked for no test or request
+ * @param background the main code's methods on the threads that worked for no test or request. By line, also
+ *     the number of the calls that may be repeated work, and cost nothing themselves
  */
 public record ProductionCounts(List<Scaffolding> points, List<SetUp> setUps, List<InclusiveCost> background) {
     /**

@@ -2,6 +2,8 @@ package dev.postage.agent.counts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+
 /**
  * What the agent saw of one call in the messages that it watched. It holds no value, and no digest of one. A call is
  * named as by {@link InclusiveCost#join}, with the callee's descriptor and a {@link SourceSite}.
@@ -12,7 +14,8 @@ import java.util.List;
  * @param times how many were
  * @param instructions what those cost
  */
-public record RepeatedCall(Kind kind, String call, String other, long calls, long chances, long times, long instructions) {
+public record RepeatedCall(
+        Kind kind, String call, String other, long calls, long chances, long times, long instructions) {
     /** The entry of the fingerprint that has a {@link #line} for each. */
     public static final String ENTRY = "program.repeats";
 
@@ -43,17 +46,24 @@ public record RepeatedCall(Kind kind, String call, String other, long calls, lon
     }
 
     public String line() {
-        return String.join(SEPARATOR, kind.name(), call, other, "" + calls, "" + chances, "" + times, "" + instructions) + "\n";
+        return String.join(SEPARATOR, kind.name(), call, other, "" + calls, "" + chances, "" + times, "" + instructions)
+                + "\n";
     }
 
-    /** Reads the entry. Lines that a later release may have written are left out. */
-    public static List<RepeatedCall> parseAll(String entry) {
+    /** Reads those of a fingerprint. Lines that a later release may have written are left out. */
+    public static List<RepeatedCall> in(Map<String, String> fingerprint) {
         List<RepeatedCall> all = new ArrayList<>();
-        for (String line : entry.split("\n", -1)) {
+        for (String line : fingerprint.getOrDefault(ENTRY, "").split("\n", -1)) {
             String[] fields = line.split(SEPARATOR, -1);
             if (line.matches("(REPEAT|QUERY|CONSTANT|TEXT)(\\x02[^\\x02]*){2}(\\x02\\d{1,18}){4}")) {
-                all.add(new RepeatedCall(Kind.valueOf(fields[0]), fields[1], fields[2], Long.parseLong(fields[3]),
-                        Long.parseLong(fields[4]), Long.parseLong(fields[5]), Long.parseLong(fields[6])));
+                all.add(new RepeatedCall(
+                        Kind.valueOf(fields[0]),
+                        fields[1],
+                        fields[2],
+                        Long.parseLong(fields[3]),
+                        Long.parseLong(fields[4]),
+                        Long.parseLong(fields[5]),
+                        Long.parseLong(fields[6])));
             }
         }
         return all;

@@ -25,7 +25,7 @@ public record SourceSite(String file, int line, String digest, String callee) {
     public static final String THIS = "this";
 
     /** No name in a class file that a compiler writes contains it. */
-    private static final String SEPARATOR = "\u0001";
+    public static final String SEPARATOR = "\u0001";
 
     private static final int FIELDS = 5;
 

@@ -44,6 +44,7 @@ public final class ClassFilter {
             "flags",
             "heap",
             "options",
+            "repeats",
             "runtime",
             "startup",
             "shaded");

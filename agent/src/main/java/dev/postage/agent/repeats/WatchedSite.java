@@ -1,9 +1,11 @@
 package dev.postage.agent.repeats;
 
-import java.util.Arrays;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.RepeatedCall;
+import dev.postage.agent.counts.SourceSite;
+import java.util.Arrays;
+
 /** What has been seen of one call in the code, or how often a method began a message. Races only lose a sample. */
 final class WatchedSite {
     /** A call below this many instructions is not worth passing a result around. */
@@ -60,8 +62,11 @@ final class WatchedSite {
     private WatchedSite(String name, int traits) {
         this.name = name;
         this.traits = traits;
-        this.callee = name.isEmpty() ? 0
-                : (name.substring(name.lastIndexOf('\u0001')) + name.substring(name.indexOf('('), name.indexOf('\u0001'))).hashCode();
+        this.callee = name.isEmpty()
+                ? 0
+                : (name.substring(name.lastIndexOf(SourceSite.SEPARATOR))
+                                + name.substring(name.indexOf('('), name.indexOf(SourceSite.SEPARATOR)))
+                        .hashCode();
         this.spoilt = name.endsWith("#<init>");
     }
 
@@ -157,11 +162,14 @@ final class WatchedSite {
         lines.append(line(RepeatedCall.Kind.QUERY, queries)).append(line(RepeatedCall.Kind.TEXT, text));
         lines.append(pure ? line(RepeatedCall.Kind.REPEAT, repeats) : "");
         // a test may well build the same object each time
-        lines.append(pure && (inputVaried || !has(RepeatedCall.OF_THIS)) ? line(RepeatedCall.Kind.CONSTANT, constant) : "");
+        lines.append(
+                pure && (inputVaried || !has(RepeatedCall.OF_THIS)) ? line(RepeatedCall.Kind.CONSTANT, constant) : "");
     }
 
     private String line(RepeatedCall.Kind kind, Tally tally) {
         String other = tally.other == null ? "" : tally.other.name;
-        return tally.times > 0 ? new RepeatedCall(kind, name, other, calls, tally.chances, tally.times, tally.instructions).line() : "";
+        return tally.times > 0
+                ? new RepeatedCall(kind, name, other, calls, tally.chances, tally.times, tally.instructions).line()
+                : "";
     }
 }

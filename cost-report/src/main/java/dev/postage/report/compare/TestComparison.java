@@ -78,6 +78,7 @@ record TestComparison(
         checkout.steps().step("comparing the tests");
         SavedSuites before = moved.followed();
         MethodComparison methods = new MethodComparison(before.code().editsIn(suites.classes()));
+        suites.suites().values().forEach(suite -> methods.addWatched(suite.watched()));
         new SuiteComparison(
                         base.name(),
                         before,

@@ -1,5 +1,6 @@
 package dev.postage.report.measure;
 
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.MetricId;
@@ -9,6 +10,7 @@ import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.MeasuredLine;
 import dev.postage.report.cost.methods.TreeMethods;
 import dev.postage.report.cost.size.SizeSample;
+import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceMatcher;
@@ -20,6 +22,7 @@ import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.TimeEstimate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +35,14 @@ import java.util.stream.Stream;
  *
  * @param runs counts by call path
  * @param owners the rules that attribute classes to owners
+ * @param watched receives the calls that the runs have watched
  */
-record LineMeasurement(NotifyingRunner runs, Owners owners) {
+record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> watched) {
     private static final String UNNAMED_PACKAGE = "-";
+
+    LineMeasurement(NotifyingRunner runs, Owners owners) {
+        this(runs, owners, new ArrayList<>());
+    }
 
     /** The packages and classes of the program's own code. */
     static List<String> ownCode(Cost cost) {
@@ -64,7 +72,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
                             new TreeMethods(new ClassFiles(runs.plan().program().classPath())::find).in(withEntries))
                     .withCalls(CallSites.of(tree, classes), CallSites.NONE)
                     .withSmallerSizes(smallerSizes(cost, classes));
-            return new WasteSearch(runs.plan().program()).addTo(lines, tree, cost);
+            return new WasteSearch(runs.plan().program()).addTo(lines, tree, cost, new RepeatedWork(watched));
         } catch (LaunchException e) {
             runs.listener().warning("The source lines could not be measured: " + e.getMessage());
             return LineCosts.failed(e.getMessage());
@@ -161,10 +169,12 @@ record LineMeasurement(NotifyingRunner runs, Owners owners) {
             throws LaunchException, InterruptedException {
         if (runs.plan().hasDeliveryPoint()) {
             Run run = runs.runByLine(larger, classes, smaller);
+            watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
             return priced(run, run.paths().measured(false).without(CallPaths.LIMIT_REACHED));
         }
         CallTree fewer = runs.runByLine(smaller, classes, 0).paths().measured(false);
         Run run = runs.runByLine(larger, classes, 0);
+        watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
         return priced(run, run.paths().measured(false).minus(fewer));
     }
 

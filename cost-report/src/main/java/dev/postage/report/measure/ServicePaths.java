@@ -7,6 +7,7 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.methods.TreeMethods;
+import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
@@ -80,7 +81,11 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
                                                     withBackground,
                                                     tree -> repeats.test(row)
                                                             ? LineCosts.of(tree, owners)
-                                                            : waste.addTo(LineCosts.of(tree, owners), tree, row.cost()))
+                                                            : waste.addTo(
+                                                                    LineCosts.of(tree, owners),
+                                                                    tree,
+                                                                    row.cost(),
+                                                                    RepeatedWork.NONE))
                                             .withSources(sources::of)
                                             .withMethods(
                                                     ownTree(rowOf(row), round).flatMap(methods::in))

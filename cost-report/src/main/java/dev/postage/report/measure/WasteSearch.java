@@ -5,6 +5,7 @@ import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.waste.ChangedLineWaste;
 import dev.postage.report.cost.waste.LibraryCalls;
+import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.cost.waste.WasteRule;
 import dev.postage.report.launch.Program;
@@ -34,25 +35,31 @@ public final class WasteSearch {
     }
 
     /** The waste on the changed lines of a method. */
-    public List<Waste> in(ChangedLineWaste method) {
-        return method.find().stream().filter(waste -> !isMarked(waste.line())).toList();
+    public List<Waste> in(ChangedLineWaste method, RepeatedWork repeats) {
+        return repeats.addTo(method.find(), method).stream()
+                .filter(waste -> !isMarked(waste.line()))
+                .toList();
     }
 
     /** Adds the waste to the lines of a steady cost, and the places in libraries where their cost goes. */
-    LineCosts addTo(LineCosts lines, CallTree tree, Cost cost) {
+    LineCosts addTo(LineCosts lines, CallTree tree, Cost cost, RepeatedWork repeats) {
         LibraryCalls libraries = new LibraryCalls(tree, classes::jarOf, classes::codeOf);
         boolean failing = cost.serviceRow()
                 .map(ServiceRow::name)
                 .filter(ServiceRounds::isError)
                 .isPresent();
         List<Waste> waste = Stream.concat(
-                        WasteRule.findIn(tree, cost.figures().messages(), classes::codeOf).stream(),
+                        repeats
+                                .addTo(WasteRule.findIn(tree, cost.figures().messages(), classes::codeOf), tree)
+                                .stream(),
                         libraries.waste().stream())
                 .filter(each -> !failing || !each.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
                 .filter(each -> !isMarked(each.line()) && !isMarked(each.payer()))
                 .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))
                 .toList();
-        return lines.withWaste(waste, libraries.hotSpots(cost.figures().messages()));
+        return lines.withWaste(
+                RepeatedWork.notingOverlap(waste),
+                libraries.hotSpots(cost.figures().messages()));
     }
 
     /** The comment is at the end of the line, or has the line above to itself. */

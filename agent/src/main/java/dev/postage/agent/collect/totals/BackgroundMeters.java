@@ -68,7 +68,7 @@ public final class BackgroundMeters {
         for (Open each : open) {
             sum = sum.plus(read(each), 1);
         }
-        return sum;
+        return sum.plus(methods.repeatedFreeCalls(), 1);
     }
 
     private CodeUse read(Open each) {

@@ -2,9 +2,12 @@ package dev.postage.agent.collect.totals;
 
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostageMethodMeter;
+import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageSheet;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.RepeatedCall;
+import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.Scaffolding;
 import dev.postage.agent.sites.AllocationSite;
 import dev.postage.agent.sites.BuiltInMetric;
@@ -14,8 +17,10 @@ import dev.postage.agent.sites.MetricSite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Sets up and reads each {@link PostageMethodMeter}. A reading is kept as a {@link CodeUse}, with one entry for a row's
@@ -65,6 +70,9 @@ public final class MethodMeters {
 
     private final Map<Long, Integer> ids = new HashMap<>();
     private final List<MethodName> names = new ArrayList<>();
+
+    /** By ID, the calls in the rows that were too cheap to keep. */
+    private long[] freeCalls = {};
 
     /** Tells the meters what the slots of a class count, before it can run. */
     public static void describe(int classNumber, ClassSites sites, boolean mainCode) {
@@ -130,10 +138,13 @@ public final class MethodMeters {
         for (long entry : sorted(meter, Math.min(meter.rows, cells.length / PostageMethodMeter.WIDTH))) {
             int start = (int) (entry & ((1 << ROW_BITS) - 1)) * PostageMethodMeter.WIDTH;
             System.arraycopy(cells, start, row, 0, row.length);
+            if (start > 0 && isFree(row)) {
+                addFreeCalls((int) (entry >> ROW_BITS), row[PostageMethodMeter.CALLS]);
+                continue;
+            }
             // a running thread may have spoilt an open call
             if (start > 0
                     && row[PostageMethodMeter.DEPTH] == 0
-                    && !isFree(row)
                     && row[PostageMethodMeter.ARRAY_BYTES] >= 0
                     && (row[PostageMethodMeter.INSTRUCTIONS] | row[PostageMethodMeter.OBJECTS]) >= 0) {
                 add(reading, entry >> ROW_BITS << COLUMN_BITS, row);
@@ -149,6 +160,32 @@ public final class MethodMeters {
             free = row[column] == 0;
         }
         return free;
+    }
+
+    private synchronized void addFreeCalls(int id, long calls) {
+        freeCalls = id < freeCalls.length ? freeCalls : Arrays.copyOf(freeCalls, 2 * id + 1);
+        freeCalls[id] += calls;
+    }
+
+    /** One reading for all tests, of the calls that cost nothing themselves but may be repeated work. */
+    public synchronized CodeUse repeatedFreeCalls() {
+        Set<String> sites = new HashSet<>();
+        String findings = PostageMethodCosts.byLine ? PostageRepeats.first.findings() : "";
+        for (RepeatedCall call :
+                findings.isEmpty() ? List.<RepeatedCall>of() : RepeatedCall.in(Map.of(RepeatedCall.ENTRY, findings))) {
+            sites.add(call.kind() == RepeatedCall.Kind.TEXT ? "" : siteOf(call.call()));
+        }
+        CodeUse.Builder reading = new CodeUse.Builder();
+        for (int id = 0; id < freeCalls.length; id++) {
+            if (freeCalls[id] > 0 && sites.contains(siteOf(names.get(id).descriptor()))) {
+                reading.add((long) id << COLUMN_BITS, freeCalls[id], 0, 0);
+            }
+        }
+        return reading.build();
+    }
+
+    private static String siteOf(String descriptor) {
+        return descriptor.substring(descriptor.indexOf(SourceSite.SEPARATOR) + 1);
     }
 
     /** The ID of each row's name, followed by the index of the row. */

@@ -1,14 +1,17 @@
 package dev.postage.agent.instrument.metric;
 
-import dev.postage.agent.library.request.Call;
-import dev.postage.agent.library.CallEffects;
-import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.RepeatedCall;
+import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.instrument.plan.MethodPlan;
+import dev.postage.agent.library.CallEffects;
+import dev.postage.agent.library.request.Call;
+import java.util.HashMap;
+import java.util.Map;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
-import dev.postage.agent.counts.RepeatedCall;
 import net.bytebuddy.jar.asm.Type;
+
 /** Makes one method of the user's code report its calls and its side effects to {@code PostageRepeats}. */
 public final class RepeatEmitter implements MetricEmitter {
     private static final String RUNTIME = "dev/postage/agent/boot/PostageRepeats";
@@ -24,6 +27,7 @@ public final class RepeatEmitter implements MetricEmitter {
     private final Numbers numbers;
     private final boolean watchesCalls;
     private final int method;
+    private int watchedCall;
 
     /** How many values on top of the stack come from constants and fields alone. */
     private int fixedValues;
@@ -35,7 +39,12 @@ public final class RepeatEmitter implements MetricEmitter {
 
     /** Numbers the methods and calls of a class. */
     public static final class Numbers {
-        private int last;
+        private final Map<String, Integer> known = new HashMap<>();
+
+        private int of(String name) {
+            known.putIfAbsent(name, known.size());
+            return known.get(name);
+        }
     }
 
     /** @param watchesCalls false to report only what the method does to static state */
@@ -43,12 +52,14 @@ public final class RepeatEmitter implements MetricEmitter {
         this.plan = plan;
         this.numbers = numbers;
         this.watchesCalls = watchesCalls;
-        this.method = ++numbers.last;
+        this.method = numbers.of(plan.name() + plan.descriptor());
     }
 
     /** Without a meter, nothing would report that a constructor's call of {@code super} has thrown. */
     private boolean reportsEntry() {
-        return watchesCalls && (plan.facts().calling || !plan.facts().singlePath()) && !(plan.constructor() && plan.byPath());
+        return watchesCalls
+                && (plan.facts().calling || !plan.facts().singlePath())
+                && !(plan.constructor() && plan.byPath());
     }
 
     @Override
@@ -80,7 +91,9 @@ public final class RepeatEmitter implements MetricEmitter {
             pushFixed(false);
         } else if (opcode == Opcodes.DUP && fixedValues > 0) {
             pushFixed((fromThis & 1) != 0);
-        } else if (opcode != Opcodes.GETFIELD && opcode != Opcodes.CHECKCAST && opcode != Opcodes.ANEWARRAY
+        } else if (opcode != Opcodes.GETFIELD
+                && opcode != Opcodes.CHECKCAST
+                && opcode != Opcodes.ANEWARRAY
                 && (opcode < Opcodes.INVOKEVIRTUAL || opcode > Opcodes.INVOKEINTERFACE)) {
             fixedValues = 0;
         }
@@ -119,7 +132,9 @@ public final class RepeatEmitter implements MetricEmitter {
         if (isWatched(call)) {
             watch(code, call, traits);
         }
-        if (call.name().equals("sleep") || call.name().endsWith("wait") || call.name().startsWith("park")) {
+        if (call.name().equals("sleep")
+                || call.name().endsWith("wait")
+                || call.name().startsWith("park")) {
             changes(code, BARRIER);
         } else if (CallEffects.hasHiddenEffect(call.owner(), call.name(), isStatic)) {
             changes(code, EFFECT);
@@ -140,24 +155,34 @@ public final class RepeatEmitter implements MetricEmitter {
         } else if (call.name().equals("<init>") && ofThis) {
             fromThis |= 1;
         }
-        return (fixed ? RepeatedCall.FIXED : 0) | (ofThis ? RepeatedCall.OF_THIS : 0) | (isVoid ? RepeatedCall.VOID : 0);
+        return (fixed ? RepeatedCall.FIXED : 0)
+                | (ofThis ? RepeatedCall.OF_THIS : 0)
+                | (isVoid ? RepeatedCall.VOID : 0);
     }
 
     private boolean isWatched(Call call) {
-        return watchesCalls && plan.site.isPresent() && !call.initialisesThis() && !CallEffects.isPlumbing(call.owner(), call.name());
+        return watchesCalls
+                && plan.site.isPresent()
+                && !call.initialisesThis()
+                && !CallEffects.isPlumbing(call.owner(), call.name());
     }
 
     private void watch(MetricCode code, Call call, int traits) {
         MethodVisitor mv = code.visitor();
         // an object cannot be passed on before its constructor has run
-        boolean hasReceiver = call.opcode() != Opcodes.INVOKESTATIC && !call.name().equals("<init>");
+        boolean hasReceiver =
+                call.opcode() != Opcodes.INVOKESTATIC && !call.name().equals("<init>");
         code.saveOperands(hasReceiver ? call : new Call(Opcodes.INVOKESTATIC, "", "", call.descriptor(), false));
-        CounterCalls.slot(mv, CounterCalls.NO_PAGE, ++numbers.last); // class, number
-        mv.visitLdcInsn(InclusiveCost.join(plan.className(), plan.name(), plan.site.orElseThrow().appendTo(call.descriptor())));
+        String name = InclusiveCost.join(
+                plan.className(), plan.name(), plan.site.orElseThrow().appendTo(call.descriptor()));
+        watchedCall = numbers.of(name + traits);
+        CounterCalls.slot(mv, CounterCalls.NO_PAGE, watchedCall); // class, number
+        mv.visitLdcInsn(name);
         code.push(traits | (hasReceiver ? RepeatedCall.RECEIVER : 0)); // class, number, name, traits
         CounterCalls.call(mv, RUNTIME, "calls", "(IILjava/lang/String;I)" + WATCHER); // watcher
         int index = 0;
-        for (Type type : Type.getArgumentTypes("(" + (hasReceiver ? OBJECT : "") + call.descriptor().substring(1))) {
+        for (Type type : Type.getArgumentTypes(
+                "(" + (hasReceiver ? OBJECT : "") + call.descriptor().substring(1))) {
             code.pushOperand(index++); // watcher, operand
             operand(mv, type); // watcher
         }
@@ -170,7 +195,7 @@ public final class RepeatEmitter implements MetricEmitter {
             MethodVisitor mv = code.visitor();
             Type result = Type.getReturnType(call.descriptor());
             mv.visitInsn(result.getSize() == 0 ? Opcodes.ICONST_0 : result.getSize() == 1 ? Opcodes.DUP : Opcodes.DUP2);
-            identify(mv, numbers.last, "returned", "(" + widen(mv, result) + "II)V");
+            identify(mv, watchedCall, "returned", "(" + widen(mv, result) + "II)V");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.waste.ChangedLineWaste;
+import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
@@ -78,7 +79,7 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
     }
 
     /** Each finding once, however many workloads show it. */
-    Stream<Waste> waste(WasteSearch search, List<Waste> inScenarios) {
+    Stream<Waste> waste(WasteSearch search, List<Waste> inScenarios, RepeatedWork repeats) {
         MethodKey key = method.key();
         Map<String, Waste> found = new LinkedHashMap<>();
         inScenarios.stream()
@@ -91,7 +92,7 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
             Counts growth = work.before(key).calls() > 0 ? work.growth(key) : Counts.ZERO;
             ChangedLineWaste lines = new ChangedLineWaste(method, cost, growth);
             Stream<Waste> hints = Stream.concat(lines.mocksInLoops(work.before(key)), lines.listSearches());
-            Stream.concat(search.in(lines).stream(), hints.filter(hint -> !search.isMarked(hint.line())))
+            Stream.concat(search.in(lines, repeats).stream(), hints.filter(hint -> !search.isMarked(hint.line())))
                     .forEach(each -> found.putIfAbsent(each.line().line() + each.remedy(), each));
         }
         return found.values().stream();

@@ -1,10 +1,12 @@
 package dev.postage.report.compare.methods;
 
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.files.SourceText;
@@ -27,6 +29,7 @@ public final class MethodComparison {
     private final Edits edits;
     private final List<MethodWorkload> workloads = new ArrayList<>();
     private final List<Waste> inScenarios = new ArrayList<>();
+    private final List<RepeatedCall> watched = new ArrayList<>();
 
     public MethodComparison(Edits edits) {
         this.edits = edits;
@@ -38,6 +41,11 @@ public final class MethodComparison {
 
     public void add(MethodWorkload workload) {
         workloads.add(workload);
+    }
+
+    /** Adds what the agent saw in the later commit's tests. */
+    public void addWatched(List<RepeatedCall> calls) {
+        watched.addAll(calls);
     }
 
     /** Whether waste is on a changed line. */
@@ -80,6 +88,7 @@ public final class MethodComparison {
     public List<ChangedMethod> result(Path project, List<Path> classFolders, boolean strict, List<Glob> noAdvice) {
         SourceFiles sources = new SourceFiles(project, Map.of());
         WasteSearch search = new WasteSearch(new ClassFiles(classFolders), sources);
+        RepeatedWork repeats = new RepeatedWork(watched);
         Map<String, Optional<String>> digests = new HashMap<>();
         List<DoublingRule> rules = workloads.stream().map(DoublingRule::new).toList();
         return edits.methods().values().stream()
@@ -89,7 +98,7 @@ public final class MethodComparison {
                         !each.rules().isEmpty() || !each.method().key().name().equals("<clinit>"))
                 .map(each -> each.build(
                         strict,
-                        each.waste(search, inScenarios)
+                        each.waste(search, inScenarios, repeats)
                                 .filter(waste -> noAdvice.stream().noneMatch(waste::isAt))
                                 .toList(),
                         digests.computeIfAbsent(

@@ -3,6 +3,7 @@ package dev.postage.report.cost.suite;
 import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.methods.MethodCost;
@@ -40,6 +41,7 @@ import java.util.stream.Collectors;
  * @param libraryWarnings the agent's sentences about libraries that it does not support
  * @param outside the rest of their work; empty unless every counts file has it
  * @param background what the main code's methods cost on the threads that worked for no row
+ * @param watched what the agent saw while it looked for repeated work
  * @param whyIncomplete the problems that may affect any row, as sentences that name the code or file
  */
 public record SuiteCost(
@@ -60,6 +62,7 @@ public record SuiteCost(
         List<String> libraryWarnings,
         Optional<OutsideWork> outside,
         List<InclusiveCost> background,
+        List<RepeatedCall> watched,
         List<String> whyIncomplete) {
 
     /** Whether the rows can be saved and can pass a limit. */
@@ -148,6 +151,7 @@ public record SuiteCost(
                 libraryWarnings,
                 otherWork,
                 background,
+                watched,
                 whyIncomplete);
     }
 }

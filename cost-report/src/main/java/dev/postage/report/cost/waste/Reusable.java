@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  */
 record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern> part, Optional<Pattern> firstUse) {
 
+    private static final String KEEP_PATTERN = "If the expression is always the same, keep a Pattern.";
+    private static final String KEEP_FORMATTER = "If its pattern is always the same, keep it in a constant.";
     private static final String SHARE = "Keep one in a field, and share it.";
     private static final String CONFIGURE = "Configure one at startup, and share it.";
     private static final String PER_THREAD = "Keep one for each thread; it is not thread-safe.";
@@ -28,7 +30,7 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
     static final List<Reusable> ALL = List.of(
             of(
                             "compiles a regular expression",
-                            "If the expression is always the same, keep a Pattern.",
+                            KEEP_PATTERN,
                             "java.lang.String#(matches|replaceAll|replaceFirst|split)",
                             "java.util.regex.Pattern#(compile|matches)",
                             "*kotlin.text.Regex#<init>")
@@ -53,7 +55,7 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
             of("builds a JAXBContext", SHARE, "(javax|jakarta).xml.bind.JAXBContext#newInstance"),
             of(
                     "builds a DateTimeFormatter",
-                    "If its pattern is always the same, keep it in a constant.",
+                    KEEP_FORMATTER,
                     "java.time.format.DateTimeFormatter(#ofPattern|Builder#toFormatter)"),
             // not a DateTimeFormatter, to which letters such as u and S mean something else
             of("builds a DateFormat", PER_THREAD, "java.text.(SimpleDateFormat#<init>|DateFormat#get\\w*Instance)"),
@@ -137,6 +139,24 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
 
     private Reusable finishedIn(String... methods) {
         return new Reusable(callee, problem, remedy, part, Optional.of(pattern(methods)));
+    }
+
+    /** Whether a string that it is built from is a pattern. */
+    boolean takesPattern() {
+        return remedy.equals(KEEP_PATTERN) || problem.contains("Format");
+    }
+
+    /** Its remedy once it is known whether that pattern varies. */
+    String remedy(boolean varies) {
+        if (varies) {
+            return "The pattern varies, so keep one for each that recurs"
+                    + (remedy.equals(PER_THREAD) ? ", in each thread." : ".");
+        }
+        return switch (remedy) {
+            case KEEP_PATTERN -> "The expression did not vary, so keep a Pattern.";
+            case KEEP_FORMATTER -> "Its pattern did not vary, so keep it in a constant.";
+            default -> remedy;
+        };
     }
 
     /** The kind that a method builds, given as {@code package.Class#method}. */

@@ -8,6 +8,7 @@ import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestedLines;
 import dev.postage.report.cost.suite.TestedLines.Line;
 import dev.postage.report.cost.waste.ChangedLineWaste;
+import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.MethodLines;
 import dev.postage.report.document.SuiteLineCosts;
@@ -64,9 +65,10 @@ public record SuiteLineSearch(
         Set<String> advised =
                 advice.stream().map(waste -> waste.line().position()).collect(Collectors.toSet());
         List<Line> shown = IntStream.range(0, all.size())
-                .filter(rank -> rank < MAX_LINES
-                        || leading.contains(all.get(rank).cost().position())
-                        || advised.contains(all.get(rank).cost().position()))
+                .filter(rank ->
+                        (rank < MAX_LINES && all.get(rank).cost().counts().instructions() > 0)
+                                || leading.contains(all.get(rank).cost().position())
+                                || advised.contains(all.get(rank).cost().position()))
                 .mapToObj(all::get)
                 .toList();
         List<MethodLines> methods = Stream.concat(
@@ -76,7 +78,7 @@ public record SuiteLineSearch(
                 .distinct()
                 .limit(MAX_METHODS)
                 .toList();
-        return new SuiteLineCosts(total, shown, advice, methods);
+        return new SuiteLineCosts(total, shown, RepeatedWork.notingOverlap(advice), methods);
     }
 
     /** Compared with an empty project, every line is a changed one. */
@@ -87,11 +89,12 @@ public record SuiteLineSearch(
         List<CompiledClass> compiled = suite.code().files().loaded().stream()
                 .filter(type -> classes.contains(type.name()))
                 .toList();
+        RepeatedWork repeats = new RepeatedWork(suite.watched());
         return BuiltCode.of(Map.of()).editsIn(Map.of("", compiled)).methods().values().stream()
                 .filter(method ->
                         costs.getOrDefault(method.key(), MethodCost.NONE).calls() > 0)
                 .map(it -> new ChangedLineWaste(it, tested.withLogArguments(it, costs.get(it.key())), Counts.ZERO))
-                .flatMap(method -> search.in(method).stream())
+                .flatMap(method -> search.in(method, repeats).stream())
                 .filter(waste -> noAdvice.stream().noneMatch(waste::isAt));
     }
 

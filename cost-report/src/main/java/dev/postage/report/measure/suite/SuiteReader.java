@@ -8,6 +8,7 @@ import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.suite.OutsideWork;
@@ -62,6 +63,7 @@ public final class SuiteReader {
     private final SortedMap<MethodKey, TestCost> tests = new TreeMap<>();
     private final Map<MethodKey, TestCost> setUps = new HashMap<>();
     private final List<InclusiveCost> background = new ArrayList<>();
+    private final List<RepeatedCall> watched = new ArrayList<>();
     private final CountingProblems problems = new CountingProblems();
     private final CodeReader code = new CodeReader();
     private final CallTreeBuilder paths = new CallTreeBuilder();
@@ -157,6 +159,7 @@ public final class SuiteReader {
         }
         Optional.ofNullable(counts.fingerprint().get(Observations.LIBRARY_WARNINGS))
                 .ifPresent(libraryWarnings::add);
+        watched.addAll(RepeatedCall.in(counts.fingerprint()));
         addMetrics(counts, decoder);
         problems.add(counts, rows);
         SuiteCallTree.add(counts, paths);
@@ -282,6 +285,7 @@ public final class SuiteReader {
                         .reduce(OutsideWork::plus)
                         .filter(all -> all.jvms() == files.size() && unfinished.isEmpty()),
                 List.copyOf(background),
+                List.copyOf(watched),
                 Stream.concat(problems.ofWholeSuite(project.files()), missing).toList());
     }
 

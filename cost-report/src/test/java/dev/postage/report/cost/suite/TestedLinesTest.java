@@ -144,6 +144,7 @@ final class TestedLinesTest {
                 List.of(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 List.of()));
     }
 

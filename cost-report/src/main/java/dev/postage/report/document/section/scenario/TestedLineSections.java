@@ -148,6 +148,7 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
         suite.tests().stream()
                 .flatMap(row -> Stream.concat(row.firstItems().stream(), row.laterItems().stream())
                         .map(item -> new Repeat(row, item)))
+                .filter(each -> each.statement.likelyNPlusOne())
                 .filter(each -> each.statement.mean().compareTo(new Amount(MIN_REPEATS, 1)) >= 0)
                 .sorted(Comparator.comparing((Repeat each) -> each.row.request().isEmpty())
                         .thenComparing(each -> each.statement.mean(), Comparator.<Amount>reverseOrder()))

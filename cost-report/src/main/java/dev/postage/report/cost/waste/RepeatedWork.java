@@ -1,0 +1,213 @@
+package dev.postage.report.cost.waste;
+
+import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.RepeatedCall;
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.lines.Actions;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which of the calls that the agent has watched are work that is done twice, and what they cost in all. */
+public final class RepeatedWork {
+    public static final RepeatedWork NONE = new RepeatedWork(List.of());
+
+    /** The name in JSON, which never changes. */
+    public static final String RULE = "repeated-work";
+
+    /** The instructions that a repeat must cost. */
+    private static final int MIN_COST = 150;
+
+    /** The same if it is not always a repeat, since cheap calls often recur by chance; and for a constant input. */
+    private static final int MIN_COST_IF_DOUBTFUL = 1_000;
+
+    private static final List<String> OUTPUT = List.of("file.writes", "socket.writes", "http.calls", "handoffs");
+
+    private final Map<SourceSite, List<RepeatedCall>> findings;
+    private final List<RepeatedCall> texts;
+
+    /** Adds up the calls of one or more JVMs. */
+    public RepeatedWork(List<RepeatedCall> seen) {
+        Collection<RepeatedCall> sums = seen.stream()
+                .filter(call -> SourceSite.in(call.call()).isPresent())
+                .collect(Collectors.toMap(
+                        call -> call.kind() + call.call(), call -> call, RepeatedWork::sum, TreeMap::new))
+                .values();
+        List<RepeatedCall> real = sums.stream().filter(RepeatedWork::isReal).toList();
+        Set<String> constant = real.stream()
+                .filter(call -> call.kind() == RepeatedCall.Kind.CONSTANT)
+                .map(RepeatedCall::call)
+                .collect(Collectors.toSet());
+        findings = real.stream()
+                .filter(call -> call.kind() != RepeatedCall.Kind.CONSTANT || !constant.contains(call.other()))
+                .collect(
+                        Collectors.groupingBy(call -> SourceSite.in(call.call()).orElseThrow()));
+        texts = sums.stream()
+                .filter(call -> call.kind() == RepeatedCall.Kind.TEXT && call.chances() > 1)
+                .toList();
+    }
+
+    private static RepeatedCall sum(RepeatedCall one, RepeatedCall other) {
+        return new RepeatedCall(
+                one.kind(),
+                one.call(),
+                one.other(),
+                one.calls() + other.calls(),
+                one.chances() + other.chances(),
+                one.times() + other.times(),
+                one.instructions() + other.instructions());
+    }
+
+    private static boolean isReal(RepeatedCall call) {
+        long each = call.instructions() / Math.max(1, call.times());
+        boolean mostly = 5 * call.times() >= 4 * call.chances();
+        return switch (call.kind()) {
+            case QUERY -> mostly;
+            case REPEAT ->
+                mostly
+                        && each
+                                >= (call.times() > 2 && 20 * call.times() >= 19 * call.chances()
+                                        ? MIN_COST
+                                        : MIN_COST_IF_DOUBTFUL);
+            case CONSTANT -> call.times() >= 2 && 2 * call.times() >= call.chances() && each >= MIN_COST_IF_DOUBTFUL;
+            case TEXT -> false;
+        };
+    }
+
+    /** Adds the repeated work in a program's steady cost to its other waste. It must take 1 % of the instructions. */
+    public List<Waste> addTo(List<Waste> others, CallTree tree) {
+        Map<SourceSite, Counts> sites = new HashMap<>();
+        OwnCall.in(tree)
+                .forEach(call -> sites.merge(
+                        call.site(),
+                        call.inclusive().plus(MethodCost.event(MethodCost.ENTRIES, call.runs())),
+                        Counts::plus));
+        return merge(
+                others,
+                findIn(sites, site -> sites.get(site).instructions())
+                        .filter(waste -> !waste.hasKnownSaving()
+                                || 100 * waste.line().counts().instructions()
+                                        >= tree.total().instructions()));
+    }
+
+    /** The same for a method in which either the repeat or the first call is on a changed line. */
+    public List<Waste> addTo(List<Waste> others, ChangedLineWaste changed) {
+        Map<SourceSite, Counts> sites = new HashMap<>(changed.cost().sites());
+        sites.keySet()
+                .removeIf(site -> findings.getOrDefault(site, List.of()).stream()
+                        .flatMap(call -> Stream.of(call.call(), call.other()))
+                        .flatMap(name -> placeOf(name).stream())
+                        .noneMatch(line -> changed.method().hasChanged(line.className(), line.line())));
+        return merge(others, findIn(sites, site -> changed.cost().total().instructions()));
+    }
+
+    /** A repeated call may lead to lines with advice of their own, whose savings must not be added to its own. */
+    public static List<Waste> notingOverlap(List<Waste> all) {
+        boolean others = all.stream()
+                .anyMatch(waste -> waste.hasKnownSaving() && !waste.rule().equals(RULE));
+        return all.stream()
+                .map(waste -> others && waste.rule().equals(RULE)
+                        ? new Waste(
+                                RULE, waste.line(), waste.remedy() + " That overlaps with any advice inside the call.")
+                        : waste)
+                .toList();
+    }
+
+    /** Other advice on the same line says more, and has the same saving. */
+    private List<Waste> merge(List<Waste> others, Stream<Waste> repeats) {
+        Set<String> advised = others.stream()
+                .filter(Waste::hasKnownSaving)
+                .map(waste -> waste.line().position())
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        others.stream().map(this::withVariation),
+                        repeats.filter(waste -> !advised.contains(waste.line().position())))
+                .toList();
+    }
+
+    /** @param most the most instructions that a call can have taken in all */
+    private Stream<Waste> findIn(Map<SourceSite, Counts> sites, ToLongFunction<SourceSite> most) {
+        return sites.keySet().stream()
+                .sorted(Comparator.comparing(site -> site.appendTo("")))
+                .flatMap(site -> findings.getOrDefault(site, List.of()).stream()
+                        .filter(call -> call.kind() == RepeatedCall.Kind.QUERY
+                                || OUTPUT.stream()
+                                        .allMatch(metric -> sites.get(site).extra(metric) == 0))
+                        .limit(1)
+                        .map(call ->
+                                describe(call, sites.get(site).extra(MethodCost.ENTRIES), most.applyAsLong(site))));
+    }
+
+    /** Scales the sample to this many calls. */
+    private static Waste describe(RepeatedCall call, long runs, long most) {
+        boolean constant = call.kind() == RepeatedCall.Kind.CONSTANT;
+        double share = constant ? (runs - 1.0) / runs : Math.min(1, (double) call.times() / Math.max(1, call.calls()));
+        long saving = Math.min(Math.round(share * most), Math.round(share * runs * call.instructions() / call.times()));
+        String action = Actions.describeCall(SourceSite.in(call.call()).orElseThrow());
+        String first = call.other().equals(call.call())
+                ? "this line"
+                : placeOf(call.other()).map(LineCost::position).orElse("");
+        String often = share > 0.95 ? "every time" : "in " + Math.max(1, Math.round(100 * share)) + " % of its calls";
+        String problem = constant
+                ? action + ", whose input and result never varied"
+                : call.kind() == RepeatedCall.Kind.QUERY
+                        ? action + ", which repeats a query of " + first + " with the same parameters, " + often
+                        : action + " again, with the same input and result as " + first + ", " + often;
+        return new Waste(
+                RULE,
+                placeOf(call.call()).orElseThrow().with(problem, new Counts(saving, 0, 0), Optional.empty()),
+                constant
+                        ? "If that holds in production too, compute it once."
+                        : "Compute it once, and pass the result on.");
+    }
+
+    /** Tells whether the pattern of a rebuilt object varies. */
+    private Waste withVariation(Waste waste) {
+        List<RepeatedCall> builders = texts.stream()
+                .filter(call -> waste.savesAtLeast()
+                        && SourceSite.in(call.call())
+                                .filter(site -> site.line() == waste.line().line()
+                                        && site.file().equals(waste.line().file()))
+                                .flatMap(site -> Reusable.builtIn(site.callee()))
+                                .filter(kind ->
+                                        kind.takesPattern() && kind.remedy().equals(waste.remedy()))
+                                .isPresent())
+                .toList();
+        boolean varies = builders.stream().anyMatch(call -> call.times() < call.chances());
+        return builders.stream()
+                .findFirst()
+                .flatMap(call -> SourceSite.in(call.call()))
+                .flatMap(site -> Reusable.builtIn(site.callee()))
+                .map(kind -> new Waste(waste.rule(), waste.line(), kind.remedy(varies)))
+                .orElse(waste);
+    }
+
+    private static Optional<LineCost> placeOf(String call) {
+        return SourceSite.in(call).map(site -> {
+            MethodName method = InclusiveCost.parse(call);
+            return new OwnCall(
+                            Optional.empty(),
+                            0,
+                            new MethodKey(method.className(), method.name(), ""),
+                            site,
+                            0,
+                            Counts.ZERO,
+                            List.of())
+                    .place();
+        });
+    }
+}

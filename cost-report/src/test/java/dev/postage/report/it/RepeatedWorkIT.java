@@ -1,0 +1,166 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.launch.AgentJar;
+import dev.postage.report.measure.suite.SuiteReader;
+import dev.postage.report.runs.Counts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Looks for repeated work in real JVMs. Each line that should get advice ends in a comment with a part of it. */
+@Tag("ci")
+final class RepeatedWorkIT {
+    private static final String WORK = """
+            package app;
+            import java.sql.*;
+            import java.util.*;
+            public class Work {
+                static final Map<String, Integer> SEEN = new HashMap<>();
+                static int counter;
+                long sum;
+                static int check(String s) { int h = 0; for (int i = 0; i < 2000; i++) h += s.length(); return h; }
+                static void validate(String s, double limit) { if (check(s) < limit) throw new Error(); }
+                boolean adds(String s) { sum += check(s); return true; }
+                static boolean counts(String s) { counter += check(s); return true; }
+                static boolean tallies(String s) { SEEN.merge("all", check(s), Integer::sum); return true; }
+                static boolean prints(String s) { System.out.println(check(s)); return true; }
+                static List<Integer> fresh(String s) { return new ArrayList<>(List.of(check(s))); }
+                static int rules() { return check("rules"); }
+                int weigh(int[] items) { return check("" + items[0]); }
+                static int price(Connection db, int id) throws Exception {
+                    try (PreparedStatement query = db.prepareStatement("select x from system_range(1, 99) where x = ?")) {
+                        query.setInt(1, id);
+                        return query.executeQuery().next() ? 1 : 0;
+                    }
+                }
+                public static void twice(String s) {
+                    validate(s, 1.5);
+                    validate(s, 1.5); // same input and result as Work.twice(Work.java:24), every time
+                }
+                public static void loop(String s) {
+                    for (int i = 0; i < 4; i++) new Sum().of(i, Sum.size(s)); // this line, in 75 % of its calls
+                }
+                public static int constant(String s) {
+                    return s.length() + rules(); // never varied
+                }
+                public static void effects(String s) {
+                    Work work = new Work();
+                    work.adds(s + 1); work.adds(s + 1);
+                    counts(s + 2); counts(s + 2);
+                    tallies(s + 3); tallies(s + 3);
+                    prints(s + 4); prints(s + 4);
+                    fresh(s + 5).add(1); fresh(s + 5).add(2);
+                    int[] items = {1};
+                    work.weigh(items); items[0]++; work.weigh(items);
+                }
+                public static void queries(Connection db, int id) throws Exception {
+                    price(db, id);
+                    price(db, id + 1);
+                    price(db, id); // repeats a query of Work.queries(Work.java:44)
+                    db.createStatement().execute("set @x 1");
+                    price(db, id);
+                }
+                public static void patterns(String s) {
+                    s.matches("[a-z]+[0-9]*"); // did not vary
+                    "line".matches("[a-z]+" + s); // varies
+                }
+                static class Sum {
+                    static int size(String s) { int h = 0; for (int i = 0; i < 2000; i++) h += s.length(); return h; }
+                    void of(int one, int other) {}
+                }
+                @Override public int hashCode() { throw new Error(); }
+                @Override public boolean equals(Object other) { throw new Error(); }
+                @Override public String toString() { throw new Error(); }
+                public static void main(String[] args) {
+                    for (int i = 0; i < Integer.parseInt(args[0]); i++) { twice("s" + i); constant("s" + i); }
+                }
+            }
+            """;
+
+    private static final String TEST = """
+            var db = java.sql.DriverManager.getConnection("jdbc:h2:mem:");
+            for (int i = 0; i < 20; i++) {
+                String s = "hunter" + i;
+                Work.twice(s); Work.loop(s); Work.constant(s); Work.effects(s); Work.queries(db, i);
+                for (int k = 0; k < 5; k++) Work.patterns(s);
+                Work.validate(s, 0); Work.validate(s, 0);
+            }
+            """;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void namesRepeatsInAProjectButNoSideEffects() throws Exception {
+        ShopProject shop = project(WORK);
+        shop.postage("count", "--json", "../r.json").ends(0);
+        String json = Files.readString(folder.resolve("r.json"));
+        List<Waste> advice =
+                ReportDocument.read(json).suites().get(0).lines().orElseThrow().advice();
+
+        List<String> lines = WORK.lines().toList();
+        // the methods with side effects do repeat their own call of check
+        assertThat(advice)
+                .filteredOn(waste -> waste.line().line() > 22)
+                .hasSize(6)
+                .allSatisfy(waste -> assertThat(waste.problem() + waste.remedy())
+                        .contains(lines.get(waste.line().line() - 1).replaceFirst(".*// ", "")));
+        assertThat(advice)
+                .noneMatch(waste ->
+                        List.of("validate", "rules").contains(waste.line().method()));
+        assertThat(json).doesNotContain("hunter");
+    }
+
+    @Test
+    void namesThemOnChangedLinesAndInAProgram() throws Exception {
+        ShopProject shop = project(WORK.replace("validate(s, 1.5); //", "//"));
+        shop.write("src/main/java/app/Work.java", WORK);
+        assertThat(shop.compareIn("").out())
+                .contains("Work.java:25: Calls Work.validate again")
+                .doesNotContain("never varied");
+
+        shop.sh("javac -d ../classes src/main/java/app/Work.java");
+        assertThat(shop.postage("count", "--", "-cp", "../classes", "app.Work", "{n}")
+                        .ends(0)
+                        .out()
+                        .replaceAll("\\s+", " "))
+                .contains("Calls Work.validate again", "Calls Work.rules, whose input and result never varied", "33 %");
+    }
+
+    @Test
+    void changesNoCount() throws Exception {
+        ShopProject shop = project(WORK);
+        shop.sh("javac -d target/classes src/main/java/app/Work.java");
+        List<Counts> costs = new ArrayList<>();
+        for (String mode : List.of("on", "lines")) {
+            shop.sh("java -XX:TieredStopAtLevel=1 '-javaagent:" + AgentJar.find() + "=out=../" + mode
+                    + ".counts,test=app.Work#twice,methods=" + mode + "' -cp target/classes app.Work 30");
+            SuiteCost suite = SuiteReader.read(folder, List.of(mode + ".counts"));
+            assertThat(suite.watched().isEmpty()).isEqualTo(mode.equals("on"));
+            costs.add(suite.tests().get(0).allRuns().total());
+        }
+        assertThat(costs.get(1)).isEqualTo(costs.get(0));
+    }
+
+    private ShopProject project(String code) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(true, "");
+        shop.dependOn("com.h2database:h2:2.3.232");
+        shop.write("src/main/java/app/Work.java", code);
+        shop.write(
+                "src/test/java/app/WorkTest.java",
+                "package app; public class WorkTest { @org.junit.Test public void works() throws Exception {" + TEST
+                        + "}}");
+        shop.commit();
+        return shop;
+    }
+}
