@@ -1,6 +1,5 @@
 package dev.postage.agent;
 
-import dev.postage.agent.repeats.RepeatWatcher;
 import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
@@ -53,6 +52,7 @@ import dev.postage.agent.options.AgentOptions;
 import dev.postage.agent.options.CountingUnitDetector;
 import dev.postage.agent.probe.Probes;
 import dev.postage.agent.probe.sql.StatementRegistry;
+import dev.postage.agent.repeats.RepeatWatcher;
 import dev.postage.agent.runtime.AgentHooks;
 import dev.postage.agent.runtime.CountingTransformer;
 import dev.postage.agent.runtime.RuntimeTypeRegistry;
@@ -115,8 +115,12 @@ final class AgentInstaller {
                 PostageMethodCosts.enable(options.byLine());
             }
         }
-        if (PostageMethodCosts.on ? options.byLine() || !options.methods().orElseThrow().isEmpty() : !options.lines().isEmpty() && !options.requestThreads()) { RepeatWatcher.install(); }
-AllocatedBytes allocated = new AllocatedBytes();
+        if (PostageMethodCosts.on
+                ? options.byLine() || !options.methods().orElseThrow().isEmpty()
+                : !options.lines().isEmpty() && !options.requestThreads()) {
+            RepeatWatcher.install();
+        }
+        AllocatedBytes allocated = new AllocatedBytes();
         OversizedMethods oversized = new OversizedMethods();
         List<Probe> probes = new ArrayList<>(Probes.all());
         probes.add(oversized);

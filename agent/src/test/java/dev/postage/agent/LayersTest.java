@@ -50,7 +50,9 @@ class LayersTest {
             ".library..",
             ".options",
             ".probe",
-            ".probe.sql", ".repeats", ".runtime",
+            ".probe.sql",
+            ".repeats",
+            ".runtime",
             ".sites",
             ".startup");
 
@@ -80,7 +82,8 @@ class LayersTest {
                     Stream.concat(PROBES.stream(), Stream.of(".counts")).toList()),
             entry(".probe.threads", PROBES),
             entry(".probe.vm", PROBES),
-            entry(".repeats", List.of(JDK, UNSAFE, ASM, ".boot", ".counts")), entry(".runtime", WIRING),
+            entry(".repeats", List.of(JDK, UNSAFE, ASM, ".boot", ".counts")),
+            entry(".runtime", WIRING),
             entry(".sites", List.of(JDK)),
             entry(".startup", WIRING));
 

@@ -26,7 +26,9 @@ public abstract class PostageRepeats {
     /** The current thread's watcher if it is active, or else null. */
     private static PostageRepeats watching() {
         PostageThread state = first == null ? null : PostageThreads.current();
-        return state != null && state.repeats != null && state.repeats.active && isCounted(state) ? state.repeats : null;
+        return state != null && state.repeats != null && state.repeats.active && isCounted(state)
+                ? state.repeats
+                : null;
     }
 
     private static boolean isCounted(PostageThread state) {

@@ -147,7 +147,8 @@ final class PostageSqlCalls {
             int item = itemOf(statement, sql, operation);
             if (item != PostageStatement.EMPTY_BATCH) {
                 PostageItems.increment(counts, slot, item);
-                PostageMethodCosts.executesStatement(); PostageRepeats.executes(statement, sql);
+                PostageMethodCosts.executesStatement();
+                PostageRepeats.executes(statement, sql);
                 countedItem = item;
             }
         }

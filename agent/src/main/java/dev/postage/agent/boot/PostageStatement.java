@@ -17,9 +17,9 @@ final class PostageStatement {
     int depth;
 
     /** The digests of a prepared query's text and parameters, if repeated work is looked for; otherwise null. */
-long[] query;
+    long[] query;
 
-private final int item;
+    private final int item;
 
     /** The text with its literals. It is only kept while the statement is being created. */
     private String sql;
@@ -35,8 +35,10 @@ private final int item;
     static PostageStatement of(String sql) {
         PostageThread state = PostageThreads.mute();
         try {
-            PostageStatement statement = new PostageStatement(sql == null ? NO_TEXT : PostageThreads.hooks.statementNumber(sql));
- statement.query = sql == null || PostageRepeats.first == null ? null : PostageRepeats.first.query(sql); return statement;
+            PostageStatement statement =
+                    new PostageStatement(sql == null ? NO_TEXT : PostageThreads.hooks.statementNumber(sql));
+            statement.query = sql == null || PostageRepeats.first == null ? null : PostageRepeats.first.query(sql);
+            return statement;
         } finally {
             PostageThreads.unmute(state);
         }

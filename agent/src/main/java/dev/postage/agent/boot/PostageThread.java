@@ -45,8 +45,8 @@ public final class PostageThread extends PostageLock {
 
     int setUpDepth;
 
-/** Looks for repeated work; null until it is needed. */
-PostageRepeats repeats;
+    /** Looks for repeated work; null until it is needed. */
+    PostageRepeats repeats;
 
     /** The thread's own pages while it counts on a sheet. */
     long[][] ownCounterPages;

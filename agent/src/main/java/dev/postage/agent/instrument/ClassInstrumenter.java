@@ -1,7 +1,5 @@
 package dev.postage.agent.instrument;
 
-import dev.postage.agent.library.CallEffects;
-import dev.postage.agent.instrument.metric.RepeatEmitter;
 import dev.postage.agent.instrument.classfile.ClassFileHeader;
 import dev.postage.agent.instrument.classfile.Descriptors;
 import dev.postage.agent.instrument.classfile.InstrumentationException;
@@ -15,6 +13,7 @@ import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.instrument.metric.Probe;
 import dev.postage.agent.instrument.metric.ProbedClass;
+import dev.postage.agent.instrument.metric.RepeatEmitter;
 import dev.postage.agent.instrument.plan.CoroutineCalls;
 import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.instrument.plan.CounterLayout;
@@ -24,6 +23,7 @@ import dev.postage.agent.instrument.plan.Detail;
 import dev.postage.agent.instrument.plan.MeteredClass;
 import dev.postage.agent.instrument.rewrite.BenchmarkStubVisitor;
 import dev.postage.agent.instrument.rewrite.MutingMethodVisitor;
+import dev.postage.agent.library.CallEffects;
 import dev.postage.agent.sites.ClassSites;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,9 @@ public final class ClassInstrumenter {
                 InstrumentedClass.Gap.class,
                 CoroutineCalls.class,
                 MutingMethodVisitor.class,
-                BenchmarkStubVisitor.class, RepeatEmitter.class, CallEffects.class,
+                BenchmarkStubVisitor.class,
+                RepeatEmitter.class,
+                CallEffects.class,
                 TypePath.class,
                 TypeReference.class,
                 ConstantDynamic.class,

@@ -1,12 +1,12 @@
 package dev.postage.agent.instrument;
 
-import dev.postage.agent.instrument.metric.RepeatEmitter;
 import dev.postage.agent.instrument.clock.ClockMethodVisitor;
 import dev.postage.agent.instrument.lines.LineDigests;
 import dev.postage.agent.instrument.lines.LineScanner;
 import dev.postage.agent.instrument.lines.LineSplitter;
 import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.RepeatEmitter;
 import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.instrument.plan.JdkHooks;
 import dev.postage.agent.instrument.plan.MeteredClass;
@@ -34,7 +34,7 @@ final class ClassRewriter extends ClassVisitor {
     private final SizeFallback fallback;
     private final boolean timed;
     private int bodies;
- private final RepeatEmitter.Numbers watched = new RepeatEmitter.Numbers();
+    private final RepeatEmitter.Numbers watched = new RepeatEmitter.Numbers();
 
     ClassRewriter(
             ClassVisitor next,
@@ -93,7 +93,7 @@ final class ClassRewriter extends ClassVisitor {
             }
             MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
             probes = withRepeats(probes, plan);
-return MainLocalsVisitor.around(
+            return MainLocalsVisitor.around(
                     byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan), written, plan);
         }
         if (body == Intrinsics.Body.MUTED) {
@@ -111,7 +111,10 @@ return MainLocalsVisitor.around(
     /** A call must be watched before any probe reports what it does. */
     private MetricEmitter[] withRepeats(MetricEmitter[] probes, MethodPlan plan) {
         boolean ownCode = meters.isPresent() ? meters.get().isMainCode() : lines.isPresent();
-        if (!ownCode || plan.direct() || plan.name().equals("<clinit>") || !fallback.splits(plan.name(), plan.descriptor())) {
+        if (!ownCode
+                || plan.direct()
+                || plan.name().equals("<clinit>")
+                || !fallback.splits(plan.name(), plan.descriptor())) {
             return probes;
         }
         MetricEmitter[] all = new MetricEmitter[probes.length + 1];

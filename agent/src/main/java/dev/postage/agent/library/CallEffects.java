@@ -2,8 +2,9 @@ package dev.postage.agent.library;
 
 /** Tells by their names what calls may do besides returning a result. Owners are internal names. Thread-safe. */
 public final class CallEffects {
-    private static final String WRITING = " add put set remove clear offer poll push pop next append write merge compute"
-            + " increment decrement getAnd compareAnd register save persist update delete insert record mark reset ";
+    private static final String WRITING =
+            " add put set remove clear offer poll push pop next append write merge compute"
+                    + " increment decrement getAnd compareAnd register save persist update delete insert record mark reset ";
 
     private static final String SENDING = " send publish submit execute schedule start signal notify release unpark ";
     private static final String FILE_CHANGES = " create delete mkdir mkdirs move copy rename write set ";
@@ -22,7 +23,9 @@ public final class CallEffects {
         if (owner.equals("java/io/File") || owner.equals("java/nio/file/Files")) {
             return startsWithAny(name, FILE_CHANGES);
         }
-        return owner.contains("ThreadLocal") || owner.endsWith("/Unsafe") || owner.endsWith("Handle")
+        return owner.contains("ThreadLocal")
+                || owner.endsWith("/Unsafe")
+                || owner.endsWith("Handle")
                 || (owner.equals("java/util/Date") && name.equals("<init>"))
                 || (owner.equals("java/util/Calendar") && isStatic)
                 || CLOCKS.contains(" " + name + " ")
@@ -32,7 +35,9 @@ public final class CallEffects {
 
     /** Whether it is too cheap to watch. */
     public static boolean isPlumbing(String owner, String name) {
-        return isBuilderOrIterator(owner) || owner.equals("java/lang/Math") || owner.equals("java/lang/Character")
+        return isBuilderOrIterator(owner)
+                || owner.equals("java/lang/Math")
+                || owner.equals("java/lang/Character")
                 || owner.equals("kotlin/jvm/internal/Intrinsics")
                 || (owner.startsWith("java/") && (name.endsWith("Value") || PLUMBING.contains(" " + name + " ")));
     }
@@ -44,7 +49,8 @@ public final class CallEffects {
     /** Only whole words of the name count, so that {@code startsWith} is no {@code start}. */
     private static boolean startsWithAny(String name, String words) {
         for (int end = 1; end <= name.length(); end++) {
-            if ((end == name.length() || name.charAt(end) < 'a') && words.contains(" " + name.substring(0, end) + " ")) {
+            if ((end == name.length() || name.charAt(end) < 'a')
+                    && words.contains(" " + name.substring(0, end) + " ")) {
                 return true;
             }
         }

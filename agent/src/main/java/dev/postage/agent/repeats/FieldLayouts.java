@@ -1,20 +1,20 @@
 package dev.postage.agent.repeats;
 
-import java.util.Arrays;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.FieldVisitor;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import net.bytebuddy.jar.asm.Opcodes;
 import dev.postage.agent.boot.PostageTypes;
-import java.util.Set;
-import jdk.internal.misc.Unsafe;
+import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.ref.Reference;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import jdk.internal.misc.Unsafe;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.FieldVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * Knows where objects keep their fields. It reads class files, because reflection would load the types of the fields,
@@ -51,7 +51,8 @@ public final class FieldLayouts {
         String text = fields.text.toString();
         synchronized (DECLARED) {
             // reading a number as a reference would crash the JVM
-            DECLARED.put(name, fields.unique && DECLARED.getOrDefault(name, text).equals(text) ? text : AMBIGUOUS);
+            DECLARED.put(
+                    name, fields.unique && DECLARED.getOrDefault(name, text).equals(text) ? text : AMBIGUOUS);
         }
     }
 
@@ -79,9 +80,16 @@ public final class FieldLayouts {
         Layout known = RECENT[place];
         if (known == null || !known.type.refersTo(object.getClass())) {
             String name = nameOf(object.getClass());
-            boolean isEnvironment = object instanceof Class || object instanceof ClassLoader || object instanceof Thread
-                    || object instanceof Module || object instanceof Reference || name.contains("Logger");
-            known = new Layout(new WeakReference<>(object.getClass()), name.hashCode(), isEnvironment ? new long[0] : fieldsOf(object.getClass()));
+            boolean isEnvironment = object instanceof Class
+                    || object instanceof ClassLoader
+                    || object instanceof Thread
+                    || object instanceof Module
+                    || object instanceof Reference
+                    || name.contains("Logger");
+            known = new Layout(
+                    new WeakReference<>(object.getClass()),
+                    name.hashCode(),
+                    isEnvironment ? new long[0] : fieldsOf(object.getClass()));
             RECENT[place] = known;
         }
         return known;

@@ -1,12 +1,12 @@
 package dev.postage.agent.repeats;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -36,8 +36,14 @@ public final class RepeatWatcher extends PostageRepeats {
 
     /** To be called before any class is instrumented. Initialising classes later would use up identity hash codes. */
     public static void install() throws ClassNotFoundException {
-        for (Class<?> type : List.of(WatchedSite.class, WatchedSite.Tally.class, WatchedCall.class, WatchedMessage.class,
-                WatchedMessage.Query.class, WatchedMessage.Shared.class, FieldLayouts.Fields.class)) {
+        for (Class<?> type : List.of(
+                WatchedSite.class,
+                WatchedSite.Tally.class,
+                WatchedCall.class,
+                WatchedMessage.class,
+                WatchedMessage.Query.class,
+                WatchedMessage.Shared.class,
+                FieldLayouts.Fields.class)) {
             Class.forName(type.getName());
         }
         var unused = new StateDigest().of(new ArrayList<>(List.of("")));

@@ -1,8 +1,8 @@
 package dev.postage.agent.repeats;
 
 import dev.postage.agent.boot.PostageLayout;
-import jdk.internal.misc.Unsafe;
 import java.lang.reflect.Array;
+import jdk.internal.misc.Unsafe;
 
 /**
  * Digests what can be reached from some objects, the nearest first. It reads their fields directly, so no code of
@@ -101,9 +101,11 @@ final class StateDigest {
 
     /** The numbers are the type codes of {@code newarray} with the same size. */
     private void primitives(Object array) {
-        int type = array instanceof byte[] || array instanceof boolean[] ? 8
-                : array instanceof char[] || array instanceof short[] ? 9
-                : array instanceof int[] || array instanceof float[] ? 10 : 11;
+        int type = array instanceof byte[] || array instanceof boolean[]
+                ? 8
+                : array instanceof char[] || array instanceof short[]
+                        ? 9
+                        : array instanceof int[] || array instanceof float[] ? 10 : 11;
         long offset = PostageLayout.arrayBase[type];
         long end = offset + ((long) limited(Array.getLength(array)) << PostageLayout.arrayShift[type]);
         for (; offset + Integer.BYTES <= end; offset += Integer.BYTES) {

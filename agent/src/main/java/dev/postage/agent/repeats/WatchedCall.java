@@ -1,6 +1,7 @@
 package dev.postage.agent.repeats;
 
 import dev.postage.agent.counts.RepeatedCall;
+
 /** One call in a watched message. It refers to its operands and its result until that message ends. */
 final class WatchedCall {
     final WatchedSite site;
@@ -30,9 +31,9 @@ final class WatchedCall {
     WatchedSite.Tally query;
 
     /** The number of the message's last call that may be watched inside this one. */
-int lastCall;
+    int lastCall;
 
-long input;
+    long input;
     Object result;
     long output;
     long cost;
@@ -64,7 +65,10 @@ long input;
         boolean same = input == other.input && operands.length == other.operands.length;
         for (int i = 0; same && i < operands.length; i++) {
             Object operand = operands[i];
-            same = operand == other.operands[i] || operand instanceof String || operand instanceof Number || operand instanceof Object[];
+            same = operand == other.operands[i]
+                    || operand instanceof String
+                    || operand instanceof Number
+                    || operand instanceof Object[];
         }
         return same;
     }

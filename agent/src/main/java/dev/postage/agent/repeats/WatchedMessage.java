@@ -1,17 +1,17 @@
 package dev.postage.agent.repeats;
 
+import dev.postage.agent.boot.PostageMethodCosts;
+import dev.postage.agent.counts.RepeatedCall;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import dev.postage.agent.boot.PostageMethodCosts;
-import dev.postage.agent.counts.RepeatedCall;
+
 /**
  * Compares the calls of one message. A call has changed nothing if it had no known effect, and its operands and the
  * static objects that it read have the same digests afterwards. Callers must be muted.
  */
 final class WatchedMessage {
     private static final int MOST_CALLS = 2_000;
-    
 
     final StateDigest digest = new StateDigest();
 
@@ -42,7 +42,8 @@ final class WatchedMessage {
     record Shared(Object value, long state) {}
 
     /** An inner call gets only a part of what its caller has left, so that one large call cannot hide its own repeat. */
-    boolean isFull() { return calls >= (open == null ? MOST_CALLS : open.lastCall);
+    boolean isFull() {
+        return calls >= (open == null ? MOST_CALLS : open.lastCall);
     }
 
     /** The {@link #open} call has all its operands. */
@@ -53,7 +54,7 @@ final class WatchedMessage {
             call.site.takesText(digest.of(text));
         }
         call.lastCall = (calls + (call.caller == null ? MOST_CALLS : call.caller.lastCall) * 3) / 4;
-call.writes = writes;
+        call.writes = writes;
         call.effects = effects;
         call.methods = methods;
         call.omissions = digest.omissions;

@@ -1,9 +1,8 @@
 package dev.postage.agent.runtime;
 
-import dev.postage.agent.repeats.FieldLayouts;
-import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePages;
+import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageUncounted;
@@ -30,6 +29,7 @@ import dev.postage.agent.instrument.rewrite.UncountedPassTracer;
 import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.library.Scaffolding;
 import dev.postage.agent.library.handler.HandlerNames;
+import dev.postage.agent.repeats.FieldLayouts;
 import dev.postage.agent.sites.SiteRegistry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -238,8 +238,10 @@ public final class CountingTransformer implements ClassFileTransformer {
             if (source == Source.STARTUP && startupWriter.isPresent()) {
                 startupWriter.get().add(className, classFile, instrumented);
             }
-            if (PostageRepeats.first != null && loader.isPresent() && source != Source.HIDDEN) { FieldLayouts.add(name, classFile); }
-oversized.add(name, instrumented);
+            if (PostageRepeats.first != null && loader.isPresent() && source != Source.HIDDEN) {
+                FieldLayouts.add(name, classFile);
+            }
+            oversized.add(name, instrumented);
             libraries.inspect(className, classFile);
             int number = registry.add(instrumented.sites(), loader);
             if (domain != null && origins.isPresent()) {

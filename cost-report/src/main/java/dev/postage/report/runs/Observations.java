@@ -67,7 +67,8 @@ public final class Observations {
             LIBRARY_WARNINGS,
             AWAITED_ANSWERS,
             UncountedCode.IN_BACKGROUND,
-            UncountedCode.PASSES, RepeatedCall.ENTRY);
+            UncountedCode.PASSES,
+            RepeatedCall.ENTRY);
 
     private Observations() {}
 

@@ -1,12 +1,12 @@
 package dev.postage.agent.collect.process;
 
-import dev.postage.agent.boot.PostageRepeats;
-import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.boot.PostageInvocations;
 import dev.postage.agent.boot.PostageLayout;
+import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageUncounted;
 import dev.postage.agent.counts.OptionRedactor;
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.UncountedCode;
 import dev.postage.agent.library.LibraryCheck;
 import java.lang.instrument.Instrumentation;
@@ -72,8 +72,10 @@ public final class Fingerprint {
         if (!libraries.warnings().isEmpty()) {
             entries.put("program.libraryWarnings", String.join(" ", libraries.warnings()));
         }
-        if (PostageRepeats.first != null) { entries.put(RepeatedCall.ENTRY, PostageRepeats.first.findings()); }
-execution.describe(entries);
+        if (PostageRepeats.first != null) {
+            entries.put(RepeatedCall.ENTRY, PostageRepeats.first.findings());
+        }
+        execution.describe(entries);
         arguments(entries);
         return entries;
     }

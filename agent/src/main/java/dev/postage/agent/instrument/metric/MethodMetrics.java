@@ -84,11 +84,19 @@ public final class MethodMetrics {
         method.references.instruction(opcode);
     }
 
-    public void afterField(int opcode, String descriptor) { for (int i = 0; i < count; i++) { emitters[i].afterField(code[i], opcode, descriptor); } }
+    public void afterField(int opcode, String descriptor) {
+        for (int i = 0; i < count; i++) {
+            emitters[i].afterField(code[i], opcode, descriptor);
+        }
+    }
 
- public void afterThis() { for (int i = 0; i < count; i++) { emitters[i].afterThis(); } }
+    public void afterThis() {
+        for (int i = 0; i < count; i++) {
+            emitters[i].afterThis();
+        }
+    }
 
- public void onExit(boolean thrown) {
+    public void onExit(boolean thrown) {
         for (int i = 0; i < count; i++) {
             emitters[i].onExit(code[i], thrown);
         }

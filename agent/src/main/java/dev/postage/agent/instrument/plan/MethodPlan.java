@@ -1,12 +1,12 @@
 package dev.postage.agent.instrument.plan;
 
-import java.util.Optional;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.instrument.classfile.SuperCallDetector;
 import dev.postage.agent.instrument.clock.ClockCalls;
 import dev.postage.agent.instrument.scan.MethodFacts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
@@ -16,9 +16,9 @@ public final class MethodPlan {
     public static final int MOST_INSERTED = 2;
 
     /** The part of a source line that is being rewritten, if the method is split by line. */
-public Optional<SourceSite> site = Optional.empty();
+    public Optional<SourceSite> site = Optional.empty();
 
-private final ClassContext context;
+    private final ClassContext context;
     private final MethodFacts facts;
     private final int access;
     private final String name;

@@ -1,10 +1,10 @@
 package dev.postage.agent.probe.sql;
 
-import dev.postage.agent.library.request.Call;
-import dev.postage.agent.instrument.metric.RepeatEmitter;
 import dev.postage.agent.boot.PostageSql;
 import dev.postage.agent.instrument.metric.MetricCode;
 import dev.postage.agent.instrument.metric.MetricEmitter;
+import dev.postage.agent.instrument.metric.RepeatEmitter;
+import dev.postage.agent.library.request.Call;
 import dev.postage.agent.sites.BuiltInMetric;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
@@ -54,8 +54,12 @@ final class JdbcEmitter implements MetricEmitter {
 
     @Override
     public void beforeCall(MetricCode code, Call call) {
- if (JdbcMethods.isJdbcInterface(call.owner()) && call.name().startsWith("set") && call.descriptor().startsWith("(I") && !call.descriptor().startsWith("(I)")) {
-   RepeatEmitter.parameter(code, call); }
+        if (JdbcMethods.isJdbcInterface(call.owner())
+                && call.name().startsWith("set")
+                && call.descriptor().startsWith("(I")
+                && !call.descriptor().startsWith("(I)")) {
+            RepeatEmitter.parameter(code, call);
+        }
         int operation = called(call);
         if (operation != JdbcMethods.NONE) {
             code.saveOperands(call);
