@@ -4,7 +4,8 @@ package dev.postage.agent.library;
 public final class CallEffects {
     private static final String WRITING =
             " add put set remove clear offer poll push pop next append write merge compute"
-                    + " increment decrement getAnd compareAnd register save persist update delete insert record mark reset ";
+                    + " increment decrement getAnd compareAnd register save persist update delete insert"
+                    + " record mark reset ";
 
     private static final String SENDING = " send publish submit execute schedule start signal notify release unpark ";
     private static final String FILE_CHANGES = " create delete mkdir mkdirs move copy rename write set ";

@@ -40,6 +40,7 @@ public final class FieldLayouts {
     private static final Layout[] RECENT = new Layout[1 << 12];
 
     /** @param fields null if they are unknown */
+    @SuppressWarnings("ArrayRecordComponent") // never compared, and read for every object of a digest
     record Layout(WeakReference<Class<?>> type, long name, long[] fields) {}
 
     private FieldLayouts() {}

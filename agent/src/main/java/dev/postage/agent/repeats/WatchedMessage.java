@@ -41,7 +41,7 @@ final class WatchedMessage {
     /** An object from a static field, with its digest when it was read. */
     record Shared(Object value, long state) {}
 
-    /** An inner call gets only a part of what its caller has left, so that one large call cannot hide its own repeat. */
+    /** An inner call gets only part of what its caller has left, so that a large call cannot hide its own repeat. */
     boolean isFull() {
         return calls >= (open == null ? MOST_CALLS : open.lastCall);
     }

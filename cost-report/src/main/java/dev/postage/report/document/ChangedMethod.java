@@ -69,7 +69,10 @@ public record ChangedMethod(
                     || after.objects() - old.objects() > Math.max(old.objects() / 100, after.calls() / 10);
         }
 
-        /** How much its instructions have grown in total or {@linkplain #isPerCall per call}, in per cent; 0 unless it {@link #ranTwice}. */
+        /**
+         * How much its instructions have grown in total or {@linkplain #isPerCall per call}, in per cent; 0 unless it
+         * {@link #ranTwice}.
+         */
         public long percent() {
             double scale = isPerCall() ? (double) before.orElseThrow().calls() / after.calls() : 1;
             return ranTwice()

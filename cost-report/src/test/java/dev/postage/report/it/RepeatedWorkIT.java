@@ -37,7 +37,7 @@ final class RepeatedWorkIT {
                 static int rules() { return check("rules"); }
                 int weigh(int[] items) { return check("" + items[0]); }
                 static int price(Connection db, int id) throws Exception {
-                    try (PreparedStatement query = db.prepareStatement("select x from system_range(1, 99) where x = ?")) {
+                    try (var query = db.prepareStatement("select x from system_range(1, 99) where x = ?")) {
                         query.setInt(1, id);
                         return query.executeQuery().next() ? 1 : 0;
                     }

@@ -82,7 +82,7 @@ final class ScaffoldingIT {
                         Stock.ask(mock(Stock.class, call -> { throw new IllegalStateException(); }));
                     } catch (IllegalStateException expected) { String.format("%s", expected); }
                 }
-                static <T> T easy(Class<T> type) { T mock = EasyMock.niceMock(type); EasyMock.replay(mock); return mock; }
+                static <T> T easy(Class<T> type) { T it = EasyMock.niceMock(type); EasyMock.replay(it); return it; }
                 @Test void easyMockClass() { Stock.ask(easy(Stock.class)); }
                 @Test void easyMockInterface() { Stock.askShelf(easy(Stock.Shelf.class)); }
                 @Test void prints() { Stock.print(); }

@@ -121,7 +121,7 @@ record BackgroundComparison(SuiteComparison comparison, Recount recount, SameTes
         return workload(modules, SavedMethodCosts.of(earlier), later);
     }
 
-    /** The changes, with their lambdas, that ran on other threads and are compared there or part of a method that is. */
+    /** The changes that are compared on other threads, by themselves or as part of another method. */
     private Set<MethodKey> compared(ProjectCode code, MethodWorkload work) {
         List<CodeChange> ran = comparison.edits().changes().stream()
                 .filter(change -> code.otherThreads().containsKey(change.key()))

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param later all other runs; empty if it ran only once in each JVM
  * @param details empty if the agent of an earlier release counted any of its runs
  * @param ownThread the same test without the work of other threads; empty for a request, and if this cost leaves that work out too
- * @param whole the same row with its scaffolding: test code, mocks and the test runner; empty if this cost includes that
+ * @param whole the same row with its scaffolding, such as mocks; empty if this cost includes that
  */
 public record TestCost(
         MethodKey method,

@@ -255,7 +255,8 @@ public final class SuiteReader {
                         + ", which this release does not know. Read it with the release whose agent wrote it");
             }
         }
-        setUps.forEach(tests::putIfAbsent);
+        setUps.keySet().removeAll(tests.keySet());
+        tests.putAll(setUps);
         ProjectCode project = code.code(builds, tests.keySet());
         Stream<String> missing = unfinished.stream()
                 .filter(file -> !oneBuild)
