@@ -82,7 +82,7 @@ class LayersTest {
                     Stream.concat(PROBES.stream(), Stream.of(".counts")).toList()),
             entry(".probe.threads", PROBES),
             entry(".probe.vm", PROBES),
-            entry(".repeats", List.of(JDK, UNSAFE, ASM, ".boot", ".counts")),
+            entry(".repeats", List.of(JDK, UNSAFE, ASM, ".boot", ".counts", ".library")),
             entry(".runtime", WIRING),
             entry(".sites", List.of(JDK)),
             entry(".startup", WIRING));

@@ -22,11 +22,14 @@ public record RepeatedCall(
     /** A trait of a call: its operands come from constants and fields alone. */
     public static final int FIXED = 1;
 
-    /** Some of those depend on {@code this}. */
+    /** Some of those depend on {@code this} or on a local variable. */
     public static final int OF_THIS = 2;
 
     public static final int VOID = 4;
     public static final int RECEIVER = 8;
+
+    /** It opens a file or a resource. */
+    public static final int OPENS = 16;
 
     private static final String SEPARATOR = "\u0002";
 
@@ -40,6 +43,9 @@ public record RepeatedCall(
 
         /** Its input, result and cost, in all messages. */
         CONSTANT,
+
+        /** The file or resource that it opens, in all messages. */
+        FILE,
 
         /** Its first argument, which is a string, in all messages. */
         TEXT
@@ -55,7 +61,7 @@ public record RepeatedCall(
         List<RepeatedCall> all = new ArrayList<>();
         for (String line : fingerprint.getOrDefault(ENTRY, "").split("\n", -1)) {
             String[] fields = line.split(SEPARATOR, -1);
-            if (line.matches("(REPEAT|QUERY|CONSTANT|TEXT)(\\x02[^\\x02]*){2}(\\x02\\d{1,18}){4}")) {
+            if (line.matches("(REPEAT|QUERY|CONSTANT|FILE|TEXT)(\\x02[^\\x02]*){2}(\\x02\\d{1,18}){4}")) {
                 all.add(new RepeatedCall(
                         Kind.valueOf(fields[0]),
                         fields[1],

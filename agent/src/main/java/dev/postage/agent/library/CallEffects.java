@@ -7,7 +7,7 @@ public final class CallEffects {
                     + " increment decrement getAnd compareAnd register save persist update delete insert"
                     + " record mark reset ";
 
-    private static final String SENDING = " send publish submit execute schedule start signal notify release unpark ";
+    private static final String SENDING = " send publish submit execute schedule signal notify release unpark ";
     private static final String FILE_CHANGES = " create delete mkdir mkdirs move copy rename write set ";
     private static final String CLOCKS = " now currentTimeMillis nanoTime random instant millis ";
     private static final String PLUMBING = " get put add size length charAt isEmpty iterator valueOf getClass ordinal ";
@@ -16,35 +16,51 @@ public final class CallEffects {
 
     /** Whether it may change its receiver or its arguments. */
     public static boolean mayWrite(String owner, String name) {
-        return startsWithAny(name, WRITING) && !isBuilderOrIterator(owner);
+        return startsWithAny(name, WRITING) && !owner.equals("java/util/Iterator");
     }
 
     /** Whether it may change or depend on something that cannot be reached from its operands. */
     public static boolean hasHiddenEffect(String owner, String name, boolean isStatic) {
-        if (owner.equals("java/io/File") || owner.equals("java/nio/file/Files")) {
-            return startsWithAny(name, FILE_CHANGES);
-        }
+
         return owner.contains("ThreadLocal")
                 || owner.endsWith("/Unsafe")
                 || owner.endsWith("Handle")
                 || (owner.equals("java/util/Date") && name.equals("<init>"))
                 || (owner.equals("java/util/Calendar") && isStatic)
                 || CLOCKS.contains(" " + name + " ")
-                || (startsWithAny(name, SENDING) && !owner.startsWith("java/util/regex/"))
+                || startsWithAny(name, SENDING)
+                || (name.equals("start") && owner.startsWith("java/lang/"))
+                || (Scaffolding.logs(owner, name) && !startsWithAny(name, " debug trace fine finer finest get "))
                 || (isStatic && startsWithAny(name, " set put remove clear register "));
+    }
+
+    /** Whether it waits or changes a file, after which no earlier result need still be valid. */
+    public static boolean isBarrier(String owner, String name) {
+        boolean ofFiles = owner.startsWith("java/io/File") || owner.equals("java/nio/file/Files");
+        return startsWithAny(name, ofFiles ? FILE_CHANGES : " sleep wait await park ");
+    }
+
+    /** Whether the class with this binary name is a library's logger. */
+    public static boolean isLogger(String name) {
+        return name.contains("Logger") && (name.contains("logback") || Scaffolding.logs(name.replace('.', '/'), "log"));
+    }
+
+    /** Whether it opens a file or a resource for reading. */
+    public static boolean opens(String owner, String name) {
+        return name.equals("<init>")
+                ? owner.equals("java/io/FileInputStream") || owner.equals("java/io/FileReader")
+                : " getResourceAsStream newInputStream newBufferedReader ".contains(" " + name + " ");
     }
 
     /** Whether it is too cheap to watch. */
     public static boolean isPlumbing(String owner, String name) {
-        return isBuilderOrIterator(owner)
+        return owner.equals("java/lang/StringBuilder")
+                || owner.equals("java/util/Iterator")
+                || (name.equals("<init>") && owner.endsWith("Exception"))
                 || owner.equals("java/lang/Math")
                 || owner.equals("java/lang/Character")
                 || owner.equals("kotlin/jvm/internal/Intrinsics")
                 || (owner.startsWith("java/") && (name.endsWith("Value") || PLUMBING.contains(" " + name + " ")));
-    }
-
-    private static boolean isBuilderOrIterator(String owner) {
-        return owner.equals("java/lang/StringBuilder") || owner.equals("java/util/Iterator");
     }
 
     /** Only whole words of the name count, so that {@code startsWith} is no {@code start}. */

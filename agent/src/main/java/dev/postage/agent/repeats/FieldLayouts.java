@@ -1,6 +1,7 @@
 package dev.postage.agent.repeats;
 
 import dev.postage.agent.boot.PostageTypes;
+import dev.postage.agent.library.CallEffects;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
@@ -85,12 +86,11 @@ public final class FieldLayouts {
                     || object instanceof ClassLoader
                     || object instanceof Thread
                     || object instanceof Module
-                    || object instanceof Reference
-                    || name.contains("Logger");
+                    || CallEffects.isLogger(name);
             known = new Layout(
                     new WeakReference<>(object.getClass()),
                     name.hashCode(),
-                    isEnvironment ? new long[0] : fieldsOf(object.getClass()));
+                    isEnvironment ? new long[0] : object instanceof Reference ? null : fieldsOf(object.getClass()));
             RECENT[place] = known;
         }
         return known;

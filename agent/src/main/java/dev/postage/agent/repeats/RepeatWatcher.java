@@ -202,6 +202,7 @@ public final class RepeatWatcher extends PostageRepeats {
         message.writes++;
         message.effects += kind == WRITE ? 0 : 1;
         if (kind == BARRIER) {
+            message.interrupted = true;
             statement(null);
         }
     }
@@ -220,15 +221,17 @@ public final class RepeatWatcher extends PostageRepeats {
     protected long[] query(String sql) {
         PostageThread muted = PostageThreads.mute();
         try {
-            String text = sql.trim().toLowerCase(Locale.ROOT);
-            for (String word : List.of(" for ", "nextval", "_lock(", "rand(", "random(", "uuid(", " into ", "_id(")) {
+            String text = sql.trim().toLowerCase(Locale.ROOT).replace('\n', ' ').replace('\t', ' ');
+            for (String word : List.of(
+                    " for ", "nextval", "_lock(", "rand(", "random(", "uuid(", " into ", "update ", "delete ",
+                    "_id(")) {
                 text = text.contains(word) ? "" : text;
             }
             long[] digests = new long[1 + text.length() - text.replace("?", "").length()];
             for (int i = 0; i < sql.length(); i++) {
                 digests[0] = StateDigest.mix(digests[0], sql.charAt(i));
             }
-            return text.startsWith("select") && text.contains("from") ? digests : null;
+            return (text.startsWith("select") || text.startsWith("with")) && text.contains("from") ? digests : null;
         } finally {
             PostageThreads.unmute(muted);
         }

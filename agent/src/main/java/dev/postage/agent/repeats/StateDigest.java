@@ -2,6 +2,7 @@ package dev.postage.agent.repeats;
 
 import dev.postage.agent.boot.PostageLayout;
 import java.lang.reflect.Array;
+import java.nio.Buffer;
 import jdk.internal.misc.Unsafe;
 
 /**
@@ -82,7 +83,7 @@ final class StateDigest {
         } else {
             FieldLayouts.Layout layout = FieldLayouts.of(object);
             add(layout.name());
-            omissions += layout.fields() == null ? 1 : 0;
+            omissions += layout.fields() == null || (object instanceof Buffer buffer && buffer.isDirect()) ? 1 : 0;
             for (int i = 0; layout.fields() != null && i < layout.fields().length; i++) {
                 field(object, layout.fields()[i] >> FieldLayouts.TYPE_BITS, (byte) layout.fields()[i]);
             }

@@ -66,7 +66,7 @@ final class WatchedCall {
         for (int i = 0; same && i < operands.length; i++) {
             Object operand = operands[i];
             same = operand == other.operands[i]
-                    || operand instanceof String
+                    || (operand instanceof String && operand.equals(other.operands[i]))
                     || operand instanceof Number
                     || operand instanceof Object[];
         }

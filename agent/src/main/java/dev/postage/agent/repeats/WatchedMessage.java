@@ -21,6 +21,9 @@ final class WatchedMessage {
     /** A digest of the arguments of its outermost method. */
     long input;
 
+    /** Whether it has waited or changed a file, so that what it read need not be constant. */
+    boolean interrupted;
+
     // running totals
     int writes;
     int effects;
@@ -90,7 +93,10 @@ final class WatchedMessage {
         if (call.query != null) {
             call.query.instructions += call.cost;
         }
-        if (call.compared) {
+        if (call.compared && call.site.has(RepeatedCall.OPENS) && call.site.has(RepeatedCall.FIXED)) {
+            // a stream is never the same twice
+            call.site.runsWithFixedOperands(call.input, 0, input, call.fixedCaller());
+        } else if (call.compared) {
             long steps = digest.steps;
             call.site.spoilt |= hasChangedSomething(call);
             call.result = result;
@@ -123,8 +129,8 @@ final class WatchedMessage {
             return;
         }
         if (original != null && WatchedSite.isSameCost(original.cost, call.cost)) {
-            site.repeats.add(original.site, call.cost);
-        } else if (original == null && site.has(RepeatedCall.FIXED)) {
+            site.repeats.add(original.site == site ? original.apartFrom(call).site : original.site, call.cost);
+        } else if (original == null && site.has(RepeatedCall.FIXED) && !site.has(RepeatedCall.VOID)) {
             site.runsWithFixedOperands(StateDigest.mix(call.input, call.output), call.cost, input, call.fixedCaller());
         }
         ended = size < ended.length ? ended : Arrays.copyOf(ended, 2 * size);
@@ -182,7 +188,8 @@ final class WatchedMessage {
         for (int i = 0; i < size; i++) {
             WatchedCall call = ended[i];
             if (call.original != null || call.site.has(RepeatedCall.FIXED)) {
-                call.site.resultChanged |= hasOtherResult(call) || hasOtherResult(call.original);
+                call.site.resultChanged |=
+                        (interrupted && call.original == null) || hasOtherResult(call) || hasOtherResult(call.original);
             }
         }
     }

@@ -67,7 +67,7 @@ final class WatchedSite {
                 : (name.substring(name.lastIndexOf(SourceSite.SEPARATOR))
                                 + name.substring(name.indexOf('('), name.indexOf(SourceSite.SEPARATOR)))
                         .hashCode();
-        this.spoilt = name.endsWith("#<init>");
+        this.costly = has(RepeatedCall.OPENS);
     }
 
     /** Needs no muting. A method has an empty name. */
@@ -158,6 +158,10 @@ final class WatchedSite {
     }
 
     private void addTo(StringBuilder lines) {
+        if (has(RepeatedCall.OPENS)) {
+            lines.append(inputVaried ? line(RepeatedCall.Kind.FILE, constant) : "");
+            return;
+        }
         boolean pure = !spoilt && !resultChanged;
         lines.append(line(RepeatedCall.Kind.QUERY, queries)).append(line(RepeatedCall.Kind.TEXT, text));
         lines.append(pure ? line(RepeatedCall.Kind.REPEAT, repeats) : "");

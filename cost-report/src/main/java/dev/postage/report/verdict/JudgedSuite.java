@@ -85,9 +85,9 @@ public record JudgedSuite(
         return tests.stream()
                 .filter(row -> !row.cost().isSetUp()
                         || row.editedGrowth().isPresent()
+                        || account.unchecked().get(row.cost().method()) == Unchecked.WAIVED
                         || row.checks().stream()
-                                .anyMatch(check ->
-                                        check.breaksDefault() || check.waiver().isPresent()));
+                                .anyMatch(check -> check.breaksDefault() || Waiver.SMALL.explains(check.waiver())));
     }
 
     /** The same suite after its growth has been explained, which may have waived some of its tests' limits. */

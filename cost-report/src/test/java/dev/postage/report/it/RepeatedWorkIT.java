@@ -73,6 +73,14 @@ final class RepeatedWorkIT {
                     s.matches("[a-z]+[0-9]*"); // did not vary
                     "line".matches("[a-z]+" + s); // varies
                 }
+                public static void files(String s) throws Exception {
+                    new java.io.FileInputStream("pom.xml").close(); // opens the same file
+                    java.nio.file.Path pom = java.nio.file.Path.of(".", "pom.xml");
+                    java.nio.file.Files.readAllLines(pom); // never varied
+                    new Parsed(s);
+                    new Parsed(s); // same input
+                }
+                static class Parsed { int size; Parsed(String s) { size = check(s); } }
                 static class Sum {
                     static int size(String s) { int h = 0; for (int i = 0; i < 2000; i++) h += s.length(); return h; }
                     void of(int one, int other) {}
@@ -92,7 +100,7 @@ final class RepeatedWorkIT {
                 String s = "hunter" + i;
                 Work.twice(s); Work.loop(s); Work.constant(s); Work.effects(s); Work.queries(db, i);
                 for (int k = 0; k < 5; k++) Work.patterns(s);
-                Work.validate(s, 0); Work.validate(s, 0);
+                Work.validate(s, 0); Work.validate(s, 0); Work.files(s);
             }
             """;
 
@@ -111,7 +119,7 @@ final class RepeatedWorkIT {
         // the methods with side effects do repeat their own call of check
         assertThat(advice)
                 .filteredOn(waste -> waste.line().line() > 22)
-                .hasSize(6)
+                .hasSize(9)
                 .allSatisfy(waste -> assertThat(waste.problem() + waste.remedy())
                         .contains(lines.get(waste.line().line() - 1).replaceFirst(".*// ", "")));
         assertThat(advice)

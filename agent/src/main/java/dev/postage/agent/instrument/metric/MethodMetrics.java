@@ -84,15 +84,15 @@ public final class MethodMetrics {
         method.references.instruction(opcode);
     }
 
-    public void afterField(int opcode, String descriptor) {
+    public void after(int opcode, String descriptor) {
         for (int i = 0; i < count; i++) {
-            emitters[i].afterField(code[i], opcode, descriptor);
+            emitters[i].after(code[i], opcode, descriptor);
         }
     }
 
-    public void afterThis() {
+    public void variable(int opcode, int index) {
         for (int i = 0; i < count; i++) {
-            emitters[i].afterThis();
+            emitters[i].variable(opcode, index);
         }
     }
 

@@ -37,11 +37,11 @@ public interface MetricEmitter {
         code.skipsInstructions = true;
     }
 
-    /** Emits code that runs after an instruction on a field. */
-    default void afterField(MetricCode code, int opcode, String descriptor) {}
+    /** Emits code that runs after an instruction on a field, or after a dynamic call. */
+    default void after(MetricCode code, int opcode, String descriptor) {}
 
-    /** Reports that the latest instruction has pushed {@code this}. */
-    default void afterThis() {}
+    /** Reports that the latest instruction has read or written this local variable. */
+    default void variable(int opcode, int index) {}
 
     /** Emits code that runs when the method returns or throws. The method's local variables may be gone by then. */
     default void onExit(MetricCode code, boolean thrown) {}

@@ -34,8 +34,16 @@ public final class RepeatEmitter implements MetricEmitter {
 
     private int fixedBeforeInstruction;
 
-    /** One bit for each of those values, the topmost lowest: whether it depends on {@code this}. */
+    /** One bit for each of those values, the topmost lowest: whether it depends on {@code this} or a variable. */
     private long fromThis;
+
+    /** One bit for each local variable that has been given such a value. */
+    private long fixedLocals;
+
+    /** One bit for each object that is being created, the innermost lowest: whether it stays on the stack. */
+    private long duplicated;
+
+    private int previousOpcode;
 
     /** Numbers the methods and calls of a class. */
     public static final class Numbers {
@@ -87,14 +95,20 @@ public final class RepeatEmitter implements MetricEmitter {
     @Override
     public void beforeInstruction(MetricCode code, int opcode) {
         fixedBeforeInstruction = fixedValues;
+        duplicated = opcode == Opcodes.NEW
+                ? duplicated << 1
+                : duplicated | (opcode == Opcodes.DUP && previousOpcode == Opcodes.NEW ? 1 : 0);
+        previousOpcode = opcode;
         if (opcode <= Opcodes.LDC || opcode == Opcodes.GETSTATIC || opcode == Opcodes.NEW) {
             pushFixed(false);
         } else if (opcode == Opcodes.DUP && fixedValues > 0) {
             pushFixed((fromThis & 1) != 0);
+        } else if (opcode == Opcodes.AASTORE) {
+            var unused = takeOperands("<init>", "V", 3);
         } else if (opcode != Opcodes.GETFIELD
                 && opcode != Opcodes.CHECKCAST
                 && opcode != Opcodes.ANEWARRAY
-                && (opcode < Opcodes.INVOKEVIRTUAL || opcode > Opcodes.INVOKEINTERFACE)) {
+                && (opcode < Opcodes.INVOKEVIRTUAL || opcode > Opcodes.INVOKEDYNAMIC)) {
             fixedValues = 0;
         }
         if (watchesCalls && opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
@@ -103,9 +117,15 @@ public final class RepeatEmitter implements MetricEmitter {
     }
 
     @Override
-    public void afterThis() {
-        fixedValues = fixedBeforeInstruction;
-        pushFixed(true);
+    public void variable(int opcode, int index) {
+        long bit = index < Long.SIZE ? 1L << index : 0;
+        int parameters = (Type.getArgumentsAndReturnSizes(plan.descriptor()) >> 2) - (plan.isThis(0) ? 0 : 1);
+        if (opcode == Opcodes.ASTORE) {
+            fixedLocals = fixedBeforeInstruction > 0 && index >= parameters ? fixedLocals | bit : fixedLocals & ~bit;
+        } else if (opcode == Opcodes.ALOAD && (plan.isThis(index) || (fixedLocals & bit) != 0)) {
+            fixedValues = fixedBeforeInstruction;
+            pushFixed(true);
+        }
     }
 
     private void pushFixed(boolean dependsOnThis) {
@@ -114,8 +134,10 @@ public final class RepeatEmitter implements MetricEmitter {
     }
 
     @Override
-    public void afterField(MetricCode code, int opcode, String descriptor) {
-        if (opcode == Opcodes.PUTSTATIC) {
+    public void after(MetricCode code, int opcode, String descriptor) {
+        if (opcode == Opcodes.INVOKEDYNAMIC) {
+            var unused = takeOperands("", descriptor, Type.getArgumentTypes(descriptor).length);
+        } else if (opcode == Opcodes.PUTSTATIC) {
             changes(code, EFFECT);
         } else if (opcode == Opcodes.PUTFIELD && watchesCalls && !plan.constructor()) {
             changes(code, WRITE);
@@ -128,13 +150,12 @@ public final class RepeatEmitter implements MetricEmitter {
     @Override
     public void beforeCall(MetricCode code, Call call) {
         boolean isStatic = call.opcode() == Opcodes.INVOKESTATIC;
-        int traits = takeOperands(call, Type.getArgumentTypes(call.descriptor()).length + (isStatic ? 0 : 1));
+        int traits = takeOperands(
+                call.name(), call.descriptor(), Type.getArgumentTypes(call.descriptor()).length + (isStatic ? 0 : 1));
         if (isWatched(call)) {
-            watch(code, call, traits);
+            watch(code, call, traits | (CallEffects.opens(call.owner(), call.name()) ? RepeatedCall.OPENS : 0));
         }
-        if (call.name().equals("sleep")
-                || call.name().endsWith("wait")
-                || call.name().startsWith("park")) {
+        if (CallEffects.isBarrier(call.owner(), call.name())) {
             changes(code, BARRIER);
         } else if (CallEffects.hasHiddenEffect(call.owner(), call.name(), isStatic)) {
             changes(code, EFFECT);
@@ -144,26 +165,28 @@ public final class RepeatEmitter implements MetricEmitter {
     }
 
     /** Returns the call's traits. */
-    private int takeOperands(Call call, int operands) {
+    private int takeOperands(String name, String descriptor, int operands) {
         boolean fixed = fixedValues >= operands;
         boolean ofThis = (fromThis & (1L << operands) - 1) != 0;
-        boolean isVoid = call.descriptor().endsWith("V");
+        boolean isVoid = descriptor.endsWith("V");
         fixedValues = fixed ? fixedValues - operands : 0;
         fromThis >>>= operands;
         if (fixed && !isVoid) {
             pushFixed(ofThis);
-        } else if (call.name().equals("<init>") && ofThis) {
+        } else if (name.equals("<init>") && ofThis) {
             fromThis |= 1;
         }
         return (fixed ? RepeatedCall.FIXED : 0)
                 | (ofThis ? RepeatedCall.OF_THIS : 0)
-                | (isVoid ? RepeatedCall.VOID : 0);
+                | (isVoid && !name.equals("<init>") ? RepeatedCall.VOID : 0);
     }
 
     private boolean isWatched(Call call) {
         return watchesCalls
                 && plan.site.isPresent()
                 && !call.initialisesThis()
+                && (!call.name().equals("<init>")
+                        || ((duplicated & 1) != 0 && !call.descriptor().startsWith("()")))
                 && !CallEffects.isPlumbing(call.owner(), call.name());
     }
 
@@ -193,10 +216,11 @@ public final class RepeatEmitter implements MetricEmitter {
     public void afterCall(MetricCode code, Call call) {
         if (isWatched(call)) {
             MethodVisitor mv = code.visitor();
-            Type result = Type.getReturnType(call.descriptor());
+            Type result = call.name().equals("<init>") ? Type.getType(OBJECT) : Type.getReturnType(call.descriptor());
             mv.visitInsn(result.getSize() == 0 ? Opcodes.ICONST_0 : result.getSize() == 1 ? Opcodes.DUP : Opcodes.DUP2);
             identify(mv, watchedCall, "returned", "(" + widen(mv, result) + "II)V");
         }
+        duplicated >>>= call.name().equals("<init>") && !call.initialisesThis() ? 1 : 0;
     }
 
     /** Reports a call that sets a parameter of a prepared statement, in any class. */

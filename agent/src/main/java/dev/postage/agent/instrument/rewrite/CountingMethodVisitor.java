@@ -201,9 +201,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
         }
         mv.visitVarInsn(opcode, variable);
         afterThis = opcode == Opcodes.ALOAD && plan.isThis(variable);
-        if (afterThis) {
-            metrics.afterThis();
-        }
+        metrics.variable(opcode, variable);
     }
 
     @Override
@@ -251,7 +249,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
             countAndSettle(1);
         }
         mv.visitFieldInsn(opcode, owner, name, descriptor);
-        metrics.afterField(opcode, descriptor);
+        metrics.after(opcode, descriptor);
         plan.callbacks().usesField(mv, opcode, name, descriptor);
         if (opcode == Opcodes.PUTFIELD && name.equals("tid")) {
             CounterCalls.introduceThread(mv, plan);
@@ -282,6 +280,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
         countAndSettle(1);
         plan.callbacks().callBegins(mv, Opcodes.INVOKEDYNAMIC, bootstrap.getOwner(), bootstrap.getName(), false);
         mv.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
+        metrics.after(Opcodes.INVOKEDYNAMIC, descriptor);
         plan.callbacks().callEnds(mv, false);
     }
 

@@ -53,12 +53,17 @@ public final class RepeatedWork {
                 .map(RepeatedCall::call)
                 .collect(Collectors.toSet());
         findings = real.stream()
-                .filter(call -> call.kind() != RepeatedCall.Kind.CONSTANT || !constant.contains(call.other()))
+                .filter(call ->
+                        !isConstant(call) || call.other().equals(call.call()) || !constant.contains(call.other()))
                 .collect(
                         Collectors.groupingBy(call -> SourceSite.in(call.call()).orElseThrow()));
         texts = sums.stream()
                 .filter(call -> call.kind() == RepeatedCall.Kind.TEXT && call.chances() > 1)
                 .toList();
+    }
+
+    private static boolean isConstant(RepeatedCall call) {
+        return call.kind() == RepeatedCall.Kind.CONSTANT || call.kind() == RepeatedCall.Kind.FILE;
     }
 
     private static RepeatedCall sum(RepeatedCall one, RepeatedCall other) {
@@ -75,15 +80,18 @@ public final class RepeatedWork {
     private static boolean isReal(RepeatedCall call) {
         long each = call.instructions() / Math.max(1, call.times());
         boolean mostly = 5 * call.times() >= 4 * call.chances();
+        boolean nearlyAlways = 20 * call.times() >= 19 * call.chances();
+        // only tests run that method more than once
+        boolean inMain = InclusiveCost.parse(call.call()).name().equals("main");
         return switch (call.kind()) {
             case QUERY -> mostly;
             case REPEAT ->
-                mostly
-                        && each
-                                >= (call.times() > 2 && 20 * call.times() >= 19 * call.chances()
-                                        ? MIN_COST
-                                        : MIN_COST_IF_DOUBTFUL);
-            case CONSTANT -> call.times() >= 2 && 2 * call.times() >= call.chances() && each >= MIN_COST_IF_DOUBTFUL;
+                20 * call.times() >= call.calls()
+                        && (nearlyAlways || (mostly && call.other().equals(call.call())))
+                        && each >= (call.times() > 2 && nearlyAlways ? MIN_COST : MIN_COST_IF_DOUBTFUL);
+            case FILE -> call.times() > 2 && !inMain;
+            case CONSTANT ->
+                !inMain && call.times() >= 2 && 2 * call.times() >= call.chances() && each >= MIN_COST_IF_DOUBTFUL;
             case TEXT -> false;
         };
     }
@@ -109,6 +117,10 @@ public final class RepeatedWork {
         Map<SourceSite, Counts> sites = new HashMap<>(changed.cost().sites());
         sites.keySet()
                 .removeIf(site -> findings.getOrDefault(site, List.of()).stream()
+                        // whoever gets a new object may change it
+                        .filter(call -> !isConstant(call)
+                                || !site.callee().endsWith("<init>")
+                                || !changed.method().kept().contains(site.callee()))
                         .flatMap(call -> Stream.of(call.call(), call.other()))
                         .flatMap(name -> placeOf(name).stream())
                         .noneMatch(line -> changed.method().hasChanged(line.className(), line.line())));
@@ -120,7 +132,7 @@ public final class RepeatedWork {
         boolean others = all.stream()
                 .anyMatch(waste -> waste.hasKnownSaving() && !waste.rule().equals(RULE));
         return all.stream()
-                .map(waste -> others && waste.rule().equals(RULE)
+                .map(waste -> others && waste.hasKnownSaving() && waste.rule().equals(RULE)
                         ? new Waste(
                                 RULE, waste.line(), waste.remedy() + " That overlaps with any advice inside the call.")
                         : waste)
@@ -154,7 +166,7 @@ public final class RepeatedWork {
 
     /** Scales the sample to this many calls. */
     private static Waste describe(RepeatedCall call, long runs, long most) {
-        boolean constant = call.kind() == RepeatedCall.Kind.CONSTANT;
+        boolean constant = isConstant(call);
         double share = constant ? (runs - 1.0) / runs : Math.min(1, (double) call.times() / Math.max(1, call.calls()));
         long saving = Math.min(Math.round(share * most), Math.round(share * runs * call.instructions() / call.times()));
         String action = Actions.describeCall(SourceSite.in(call.call()).orElseThrow());
@@ -162,17 +174,21 @@ public final class RepeatedWork {
                 ? "this line"
                 : placeOf(call.other()).map(LineCost::position).orElse("");
         String often = share > 0.95 ? "every time" : "in " + Math.max(1, Math.round(100 * share)) + " % of its calls";
-        String problem = constant
-                ? action + ", whose input and result never varied"
-                : call.kind() == RepeatedCall.Kind.QUERY
-                        ? action + ", which repeats a query of " + first + " with the same parameters, " + often
-                        : action + " again, with the same input and result as " + first + ", " + often;
+        String problem = action
+                + switch (call.kind()) {
+                    case FILE -> ", which opens the same file each time";
+                    case CONSTANT, TEXT -> ", whose input and result never varied";
+                    case QUERY -> ", which repeats a query of " + first + " with the same parameters, " + often;
+                    case REPEAT -> " again, with the same input and result as " + first + ", " + often;
+                };
         return new Waste(
                 RULE,
                 placeOf(call.call()).orElseThrow().with(problem, new Counts(saving, 0, 0), Optional.empty()),
-                constant
-                        ? "If that holds in production too, compute it once."
-                        : "Compute it once, and pass the result on.");
+                call.kind() == RepeatedCall.Kind.FILE
+                        ? "Unless it can change, parse it once, and keep the result."
+                        : constant
+                                ? "If that holds in production too, compute it once."
+                                : "Compute it once, and pass the result on.");
     }
 
     /** Tells whether the pattern of a rebuilt object varies. */

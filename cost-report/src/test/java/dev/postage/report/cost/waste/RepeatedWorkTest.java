@@ -32,13 +32,14 @@ final class RepeatedWorkTest {
         "a sample cannot save more than the line costs, REPEAT, 100, 100, 9000, 2000000",
         "a constant is still computed once, CONSTANT, 100, 99, 2000, 1998000",
         "two calls prove no constant, CONSTANT, 2, 1, 2000, 0",
+        "a few equal inputs are chance too, REPEAT, 4, 4, 2000, 0",
         "a query, QUERY, 100, 100, 2000, 2000000",
         "some rows share a key, QUERY, 100, 50, 2000, 0",
         "a string alone is no finding, TEXT, 100, 100, 2000, 0"
     })
     void statesWhatComputingItOnceSaves(
             String story, RepeatedCall.Kind kind, long chances, long times, long each, long saving) {
-        RepeatedCall call = new RepeatedCall(kind, nameOf(SITE), "", 100, chances, times, times * each);
+        RepeatedCall call = new RepeatedCall(kind, nameOf(SITE), nameOf(SITE), 100, chances, times, times * each);
 
         assertThat(find(Counts.ZERO, call))
                 .map(waste -> waste.line().counts().instructions())

@@ -2,6 +2,7 @@ package dev.postage.report.document.section.scenario;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.suite.TestedLines.Line;
+import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ItemCost;
 import dev.postage.report.document.ReportDocument;
@@ -103,13 +104,22 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
         long instructions = line.cost().counts().instructions();
         long percent = percent(line);
         String own = line.wholeMethod() ? "the method's own instructions" : "its own instructions";
+        // the numbers of such a line are those of a minor call
+        boolean forwards = lines.advice().stream()
+                .anyMatch(waste -> waste.rule().equals(RepeatedWork.RULE)
+                        && waste.line().counts().instructions() > 2 * instructions
+                        && lineOf(waste).equals(Optional.of(line)));
         Table.Row row = table.row()
                 .numbers(
                         (percent == 0 ? "<1" : Long.toString(percent)) + " %",
-                        line.calls() == 0 ? "" : Numbers.whole(line.calls()),
-                        line.calls() == 0 ? "" : Numbers.whole(Math.round((double) instructions / line.calls())));
+                        forwards || line.calls() == 0 ? "" : Numbers.whole(line.calls()),
+                        forwards || line.calls() == 0
+                                ? ""
+                                : Numbers.whole(Math.round((double) instructions / line.calls())));
         Cell place = Cell.code(line.cost().position());
-        String cost = line.cost().description().isEmpty() ? own : line.cost().description();
+        String cost = forwards
+                ? "runs your other lines again"
+                : line.cost().description().isEmpty() ? own : line.cost().description();
         List<String> remarks = new ArrayList<>();
         lines.advice().stream()
                 .filter(waste -> lineOf(waste).equals(Optional.of(line)))
@@ -117,7 +127,9 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
         Tone tone = remarks.isEmpty() ? Tone.FAINT : Tone.WARNING;
         if (line.leadsIn().isPresent() && percent < SMALL_PERCENT) {
             remarks.add("A main cost in " + Numbers.whole(line.leadsIn().orElseThrow()) + " tests.");
-        } else if (2 * line.inTopRow() > instructions && suite.tests().size() > 1) {
+        } else if (!forwards
+                && 2 * line.inTopRow() > instructions
+                && suite.tests().size() > 1) {
             remarks.add((line.inTopRow() == instructions ? "Only in " : "Mostly in ")
                     + ShortNames.withoutPackage(line.topRow()) + ".");
         }
