@@ -188,7 +188,7 @@ final class SuiteGateIT {
         String shop =
                 source("Shop").replace("= text;", "= text.split(\"[ ,]+\");").replace("\"none\"", "\"nothing\"");
         Sources.compile(folder.resolve("edited/classes"), LIBRARIES, Map.of("Shop", shop));
-        String suite = source("Suite").replace("new byte[1]", "new byte[9000]");
+        String suite = source("Suite").replace("keep(1)", "keep(9000)");
         Sources.compile(
                 folder.resolve("edited/test-classes"),
                 "test-classes" + File.pathSeparator + classPath(),
