@@ -46,7 +46,8 @@ public final class MeasuredRules implements CauseFinder {
                 + "polling thread that a test has started, unless a changed method costs more per call or turn."),
         HIDDEN_CODE("If Postage cannot see the row's code, or a test's arguments have changed, all growth fails."),
         MOVED_WORK("Only with a saved baseline: growth is waived if the row has taken over another one's work, such as "
-                + "filling a cache. No method that it ran may cost that much more in the whole suite."),
+                + "filling a cache. This does not apply if the suite's total for a method that the row ran has risen "
+                + "by at least half of the row's growth."),
         EVERYDAY_EDITS("Without `--strict`, growth gets only a notice if it comes from a changed method's log lines "
                 + "outside loops, or from the method handles behind a record's methods. So does a set-up method "
                 + "that keeps its limits together with its tests."),
