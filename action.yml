@@ -4,6 +4,9 @@ inputs:
   run:
     description: The arguments to pass to "postage", one per line. Use "compare" to check a pull request without any setup. The action adds the options that write its result files.
     default: bench-code
+  shard:
+    description: With "compare", the share of the tests that this job takes, as in 2/8. A later job with "run" set to "merge", and the same name, collects the shards and comments.
+    default: ""
   working-directory:
     description: The directory to run Postage in.
     default: .
@@ -36,11 +39,11 @@ runs:
     - name: Name the cache
       id: cache
       continue-on-error: true
-      if: inputs.cache == 'true'
+      if: inputs.cache == 'true' && !startsWith(inputs.run, 'merge')
       shell: bash
       env:
         CHECKOUT: ${{ github.action_path }}
-        NAME: ${{ inputs.name }}
+        NAME: ${{ inputs.name }}${{ inputs.shard }}
       run: |
         [ -z "${POSTAGE_CACHE:-}" ] || exit 0
         # another Postage or JDK could use none of the files, so it starts with an empty cache
@@ -65,6 +68,13 @@ runs:
         [ "$(git rev-parse --is-shallow-repository)" = true ] || exit 0
         git fetch --quiet --unshallow --no-recurse-submodules origin '+refs/heads/*:refs/remotes/origin/*' "$(git rev-parse HEAD)" ||
           echo "::warning::Could not fetch the history. Set fetch-depth: 0 in actions/checkout."
+    - name: Collect the shards
+      continue-on-error: true
+      if: startsWith(inputs.run, 'merge')
+      uses: actions/download-artifact@v8
+      with:
+        pattern: ${{ inputs.name }}-shard-*-of-*
+        path: ${{ runner.temp }}/${{ inputs.name }}-shards
     - name: Measure
       id: measure
       shell: bash
@@ -72,18 +82,28 @@ runs:
       env:
         CHECKOUT: ${{ github.action_path }}
         RUN: ${{ inputs.run }}
+        SHARD: ${{ inputs.shard }}
         CACHE: ${{ steps.cache.outputs.folder }}
         NAME: ${{ inputs.name }}
       run: |
         [ -z "${CACHE:-}" ] || export POSTAGE_CACHE=$CACHE
         # the project's build must not see these, or they could become part of a cache key
-        export -n CHECKOUT RUN CACHE NAME
+        export -n CHECKOUT RUN CACHE NAME SHARD
         results=$RUNNER_TEMP/$NAME
         mkdir -p "$results"
         # an earlier step with this name may have passed
         rm -f "$results"/{result.json,report.html,comment.md,body.md,tests.xml}
         words=()
         while IFS= read -r word; do [ -z "${word// /}" ] || words+=("$word"); done <<<"$RUN"
+        if [ -n "${SHARD:-}" ]; then
+          words=("${words[0]}" --shard "$SHARD" "${words[@]:1}")
+          echo "artifact-suffix=-shard-${SHARD/\//-of-}" >>"$GITHUB_OUTPUT"
+          # the merge writes one summary for all
+          export GITHUB_STEP_SUMMARY=''
+        elif [ "${words[0]}" = merge ]; then
+          # a single artifact gets no folder of its own
+          for file in "$results-shards"/{,*/}result.json; do [ ! -f "$file" ] || words+=("$file"); done
+        fi
         code=0
         # without job control, the project's tests would inherit an ignored SIGINT
         set -m
@@ -94,7 +114,7 @@ runs:
         trap 'kill "$postage" 2>/dev/null && wait "$postage" || true' INT TERM
         wait "$postage" || code=$?
         trap - INT TERM
-        if [ -f "$results/result.json" ]; then
+        if [ -f "$results/result.json" ] && [ -z "${SHARD:-}" ]; then
           page=(--quiet -o "$results/report.html" --junit-xml "$results/tests.xml")
           [[ $RUN != *--no-source* ]] || page+=(--no-source)
           # the command above has already written the job summary and the annotations
@@ -134,8 +154,10 @@ runs:
       if: always() && steps.measure.outputs.results != ''
       uses: actions/upload-artifact@v7
       with:
-        name: ${{ inputs.name }}
+        name: ${{ inputs.name }}${{ steps.measure.outputs.artifact-suffix }}
         path: ${{ steps.measure.outputs.results }}
+        # a shard that runs again replaces its result
+        overwrite: ${{ inputs.shard != '' }}
     # only one job of a workflow run can upload an artifact with a given name
     - name: Keep the report under the job's name
       continue-on-error: true
@@ -147,7 +169,7 @@ runs:
     - name: Comment
       continue-on-error: true
       # also after a failed build or a timeout, or the comment of an earlier commit would stay
-      if: always() && inputs.comment == 'true' && github.event_name == 'pull_request'
+      if: always() && inputs.comment == 'true' && inputs.shard == '' && github.event_name == 'pull_request'
       shell: bash
       env:
         GH_TOKEN: ${{ github.token }}

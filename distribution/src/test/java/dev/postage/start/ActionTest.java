@@ -159,6 +159,29 @@ final class ActionTest {
     }
 
     @Test
+    void aShardNamesItsArtifactAndLeavesTheSummaryToTheMerge() throws Exception {
+        script("postage", POSTAGE + "echo \"$*\" >arguments");
+
+        assertThat(output(
+                        "Measure",
+                        Map.of("RUN", "compare\n--\n-Pfast", "SHARD", "2/8", "GITHUB_STEP_SUMMARY", "summary")))
+                .containsEntry("artifact-suffix", "-shard-2-of-8");
+        assertThat(folder.resolve("arguments")).content().endsWith("comment.md --shard 2/8 -- -Pfast\n");
+        assertThat(folder.resolve("summary")).doesNotExist();
+    }
+
+    @Test
+    void mergesTheShardsThatItHasDownloaded() throws Exception {
+        script("postage", "#!/bin/sh\necho \"$*\" >arguments; exit 2");
+        run("mkdir -p results-shards/{a,b}; touch results-shards/{a,b}/result.json", Map.of());
+
+        assertThat(output("Measure", Map.of("RUN", "merge"))).containsEntry("exit-code", "2");
+        assertThat(folder.resolve("arguments"))
+                .content()
+                .endsWith("comment.md ./results-shards/a/result.json ./results-shards/b/result.json\n");
+    }
+
+    @Test
     void writesTheJobSummaryOnce() throws Exception {
         script("postage", POSTAGE);
         runStep(

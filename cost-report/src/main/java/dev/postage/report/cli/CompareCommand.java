@@ -8,6 +8,7 @@ import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.BaseChoice;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.MessageCount;
@@ -15,8 +16,10 @@ import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code postage compare}: checks what the changes of a branch cost. */
@@ -39,6 +42,13 @@ final class CompareCommand extends LaunchingCommand {
             description = "A branch, tag or commit. Default: the target of the pull request, or the default branch.")
     private List<String> words = new ArrayList<>();
 
+    @Option(
+            names = "--shard",
+            paramLabel = "I/N",
+            description = "Compare one of N shares of the test classes, as in 2/8. Write each result with --json,"
+                    + " and get the verdict from 'postage merge'.")
+    private Optional<String> shard = Optional.empty();
+
     @Mixin
     private ComparisonOptions options = new ComparisonOptions();
 
@@ -59,6 +69,13 @@ final class CompareCommand extends LaunchingCommand {
                                 arguments.names().stream().findFirst(),
                                 console.environment(),
                                 BuildServer.variable(console.environment()).isPresent()),
-                        options.forCommits(CommitOptions.Subject.ALL, arguments));
+                        options.forCommits(
+                                CommitOptions.Subject.ALL, arguments, shard.map(CompareCommand::parseShard)));
+    }
+
+    private static Shard parseShard(String text) {
+        return Shard.parse(text)
+                .orElseThrow(() -> new UsageException(
+                        "'" + text + "' is not a shard. Give --shard a number from 1 and the total, as in 1/8 to 8/8"));
     }
 }

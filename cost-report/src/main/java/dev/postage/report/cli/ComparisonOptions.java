@@ -13,6 +13,7 @@ import dev.postage.report.cli.session.PageSources;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.runs.Glob;
@@ -112,7 +113,7 @@ final class ComparisonOptions {
     }
 
     /** @param usual what is measured without {@code --tests} */
-    CommitOptions forCommits(CommitOptions.Subject usual, PositionalArguments arguments) {
+    CommitOptions forCommits(CommitOptions.Subject usual, PositionalArguments arguments, Optional<Shard> shard) {
         if (tests && timed.isSet()) {
             throw new UsageException("--timed cannot be combined with --tests");
         }
@@ -130,7 +131,8 @@ final class ComparisonOptions {
                 allBenchmarks,
                 arguments.program().orElse(List.of()),
                 included,
-                noAdvice.stream().map(Glob::new).toList());
+                noAdvice.stream().map(Glob::new).toList(),
+                shard);
     }
 
     List<ScopedLimit> limits(List<String> scenarios) {

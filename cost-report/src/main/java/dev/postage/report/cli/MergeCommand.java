@@ -5,9 +5,11 @@ import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.PageSources;
+import dev.postage.report.compare.Shards;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
+import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,8 +26,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "merge",
         description = {
-            "Combines several results, for example from different modules, JDKs or machines, into one report with"
-                    + " one verdict.",
+            "Combines several results, for example from different shards, modules, JDKs or machines, into one report"
+                    + " with one verdict.",
             "Scenarios with the same name are told apart by their file name or LABEL."
         },
         mixinStandardHelpOptions = true,
@@ -92,7 +94,7 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws DocumentException, IOException {
+    public Integer call() throws DocumentException, LimitException, IOException {
         DocumentWriter writer = verbose.writer(console)
                 .to(Format.PAGE, page)
                 .withoutSource(noSource)
@@ -104,7 +106,7 @@ final class MergeCommand implements Callable<Integer> {
                 .to(Format.BENCHMARK_JSON, benchmarkJson);
         writer.requireWritable();
         Map<String, ReportDocument> reports = new ReportFiles(console.directory()).readLabelled(files);
-        ReportDocument report = ReportDocument.merged(reports);
+        ReportDocument report = Shards.merge(reports);
 
         if (!quiet) {
             writer.print(report, false);

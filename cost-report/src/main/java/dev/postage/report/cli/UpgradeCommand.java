@@ -226,6 +226,6 @@ final class UpgradeCommand extends LaunchingCommand {
         program.requireNone();
         return run.compareWithCommit(
                 BaseChoice.exactly(commit, console.environment()),
-                options.forCommits(CommitOptions.Subject.SCENARIOS_OR_TESTS, arguments));
+                options.forCommits(CommitOptions.Subject.SCENARIOS_OR_TESTS, arguments, Optional.empty()));
     }
 }

@@ -12,6 +12,7 @@ import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -85,9 +86,16 @@ public record BranchComparison(
         accepting.warnings().forEach(meter.engines()::note);
         SuiteCache cache = new SuiteCache(repository, environment, meter.engines()::note);
         Checkout checkout = new Checkout(repository, folder, options, cleanup, steps);
-        findings.settleWith(report ->
-                new Account(withNotes(chosen.notes(), accepting.applyTo(report))).settled(options.requireChecked()));
-        return new CommitComparison(new TestComparison(checkout, base, now, options, cache, folder), findings);
+        CommitComparison comparison =
+                new CommitComparison(new TestComparison(checkout, base, now, options, cache, folder), findings);
+        if (options.shard().isPresent()) {
+            ShardResult.Request request = Shards.request(repository, base, now, options);
+            findings.settleWith(report -> comparison.settleShard(withNotes(chosen.notes(), report), request));
+        } else {
+            findings.settleWith(report -> new Account(withNotes(chosen.notes(), accepting.applyTo(report)))
+                    .settled(options.requireChecked()));
+        }
+        return comparison;
     }
 
     private List<Path> excluded(Path scratch) throws IOException {

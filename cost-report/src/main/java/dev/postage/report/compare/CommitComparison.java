@@ -21,6 +21,8 @@ import dev.postage.report.cost.code.BuiltCode;
 import dev.postage.report.document.AdviceFilter;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Shard;
+import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.verdict.LimitException;
@@ -81,9 +83,10 @@ final class CommitComparison {
         try {
             if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios(furtherParts())) {
                 suites = Optional.of(tests.countWorkingTree())
-                        .filter(counted -> !counted.suites().isEmpty());
+                        .filter(counted ->
+                                !counted.suites().isEmpty() || options.shard().isPresent());
             }
-            List<String> further = options.subject() == Subject.TESTS ? List.of() : furtherParts();
+            List<String> further = options.goesBeyondTests() ? furtherParts() : List.of();
             findings.expect(Stream.concat(suites.map(any -> TESTS).stream(), further.stream())
                     .toList());
             if (suites.isPresent()) {
@@ -99,6 +102,17 @@ final class CommitComparison {
         } catch (IOException | UncheckedIOException | DocumentException e) {
             throw new LaunchException("a file of the build cannot be read: " + e.getMessage());
         }
+    }
+
+    /** Settles a report on what a shard has found so far. */
+    ReportDocument settleShard(ReportDocument report, ShardResult.Request request) {
+        return Shards.settle(
+                report,
+                options.shard().orElseThrow(),
+                request,
+                methods.map(MethodComparison::forMerging).orElse(List.of()),
+                unmatchedLimits,
+                List.copyOf(findings.uncheckedModules()));
     }
 
     /** What the working tree has besides ordinary tests, in the order in which it is measured. */
@@ -125,7 +139,7 @@ final class CommitComparison {
     private void compareTests(CountedSuites counted, List<String> further)
             throws LaunchException, LimitException, IOException, InterruptedException {
         unmatchedLimits = counted.unmatched(options.limits());
-        if (!unmatchedLimits.isEmpty() && further.isEmpty()) {
+        if (!unmatchedLimits.isEmpty() && further.isEmpty() && options.shard().isEmpty()) {
             throw new LimitException(
                     unmatchedLimits.get(0), "matches no test. Use a pattern for package.Class.method or an endpoint");
         }
@@ -149,7 +163,8 @@ final class CommitComparison {
             if (suites.isPresent() && !hasScenarios(parts)) {
                 new BenchmarkClasses(checkout, tests.cache(), suites.get()).share(base, now);
             }
-            long effort = suites.map(CountedSuites::effort).orElse(0L);
+            long effort = suites.map(CountedSuites::effort).orElse(0L)
+                    * options.shard().map(Shard::count).orElse(1);
             new ProjectBenchmarks(checkout, base, now, limits, methods.get(), findings)
                     .compare(meter, options.allBenchmarks() ? OptionalLong.empty() : OptionalLong.of(effort));
             finish(BENCHMARKS);
@@ -177,17 +192,17 @@ final class CommitComparison {
         List<String> names = findings.scenarios().stream()
                 .filter(name -> !costTests.contains(name))
                 .toList();
-        for (int i = 0; i < limits.size(); i++) {
-            if (unmatchedLimits.contains(options.limits().get(i))
-                    && limits.get(i).fitsNone(names)) {
-                throw new LaunchException("a --limit matches no scenario of a postage.yaml. The scenarios are "
-                        + String.join(", ", names) + "; cost tests set their limits in @MessageCost");
-            }
+        unmatchedLimits = unmatchedLimits.stream()
+                .filter(limit -> limits.get(options.limits().indexOf(limit)).fitsNone(names))
+                .toList();
+        if (!unmatchedLimits.isEmpty() && options.shard().isEmpty()) {
+            throw new LaunchException("a --limit matches no scenario of a postage.yaml. The scenarios are "
+                    + String.join(", ", names) + "; cost tests set their limits in @MessageCost");
         }
     }
 
     private void requireReports(String setupHelp) throws LaunchException {
-        if (!findings.hasReports()) {
+        if (!findings.hasReports() && options.shard().isEmpty()) {
             throw new LaunchException(
                     findings.notes().isEmpty()
                             ? "there is nothing to measure: the build ran no tests. If they need a profile, goal or task, put it after '--'."

@@ -41,34 +41,34 @@ record TestComparison(
         if (options.limits().isEmpty() && options.subject() != Subject.SCENARIOS_OR_TESTS) {
             checkout.limitToChange(base, now);
         }
-        CountedSuites reached = counter(now).count();
+        if (options.shard().isPresent()) {
+            checkout.limitToShard(options.shard().get(), base, now);
+        }
+        CountedSuites reached = count(now);
         if (!reached.suites().isEmpty() || reached.build().unreached().isEmpty()) {
             return reached;
         }
         checkout.includeAll();
-        return counter(now).count();
+        return count(now);
     }
 
     /**
      * Counts the base if necessary, and adds the verdicts to the findings.
      *
-     * @param suites the tests of the working tree, at least one
+     * @param suites the tests of the working tree; only a shard may have none
      * @return what the changed methods cost in the tests
      */
     MethodComparison compare(CountedSuites suites, Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
         // once it is committed or merged, the working tree is the base of the next comparison
-        save(now, suites);
+        if (!checkout.followsRenames()) {
+            save(now, suites);
+        }
         Optional<SavedSuites> cached = cachedBase(suites);
-        Optional<CountedSuites> counted = cached.isPresent()
-                ? Optional.empty()
-                : Optional.of(counter(base).count());
+        Optional<CountedSuites> counted = cached.isPresent() ? Optional.empty() : Optional.of(count(base));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
         return judge(
-                new MovedTests(before, suites),
-                counted,
-                checkout.movedToNewerJdk() ? counter(now).count() : suites,
-                findings);
+                new MovedTests(before, suites), counted, checkout.movedToNewerJdk() ? count(now) : suites, findings);
     }
 
     /** @param counted the base's run; empty if its counts came from the cache */
@@ -76,7 +76,7 @@ record TestComparison(
             MovedTests moved, Optional<CountedSuites> counted, CountedSuites suites, Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
         checkout.steps().step("comparing the tests");
-        SavedSuites before = moved.followed();
+        SavedSuites before = options.shard().isPresent() ? moved.followed().withModulesOf(suites) : moved.followed();
         MethodComparison methods = new MethodComparison(before.code().editsIn(suites.classes()));
         suites.suites().values().forEach(suite -> methods.addWatched(suite.watched()));
         new SuiteComparison(
@@ -96,13 +96,16 @@ record TestComparison(
         findings.uncheckedModules().addAll(before.troubles().keySet());
         List<String> notes = findings.notes();
         SuiteComparisonNotes gaps = new SuiteComparisonNotes(base.name(), before, counted, suites);
-        notes.addAll(gaps.warnings());
+        notes.addAll(gaps.warnings(options.shard()));
         findings.background().addAll(gaps.background());
         suites.build().adjustments().replacedJava().ifPresent(findings.background()::add);
         notes.addAll(suites.build().adjustments().notes());
         notes.addAll(before.notes());
         if (!new Account(findings.merged()).uncheckedMethods().isEmpty()) {
-            suites.build().adjustments().howToRunOtherTests().ifPresent(notes::add);
+            suites.build()
+                    .adjustments()
+                    .howToRunOtherTests()
+                    .ifPresent((options.shard().isPresent() ? findings.background() : notes)::add);
         }
         return methods;
     }
@@ -123,6 +126,10 @@ record TestComparison(
         SavedSuites saved = SavedSuites.of(counted);
         cache.add(commit, checkout.description(), libraries(commit), counted, saved);
         return saved;
+    }
+
+    private CountedSuites count(Commit commit) throws LaunchException, IOException, InterruptedException {
+        return counter(commit).count(options.shard().isPresent());
     }
 
     private SuiteCounter counter(Commit commit) throws LaunchException {

@@ -17,6 +17,7 @@ import dev.postage.report.verdict.account.MissingTests;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -156,9 +157,10 @@ public record Checked(
                 tests);
     }
 
-    /** A lambda keeps its line, which tells it from the others in its method. */
-    Checked withPlaces(UnaryOperator<ChangedCode> place) {
+    /** Moves the changed methods that are kept. A lambda keeps its line, which tells it from the others. */
+    Checked withPlaces(Predicate<ChangedCode> kept, UnaryOperator<ChangedCode> place) {
         List<Method> methods = changedMethods.stream()
+                .filter(it -> kept.test(it.code()))
                 .map(it -> it.code().hasLambdaName()
                         ? it
                         : new Method(place.apply(it.code()), it.checked(), it.measured()))

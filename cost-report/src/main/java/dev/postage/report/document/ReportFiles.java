@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads the JSON reports that a user names on the command line. */
 public final class ReportFiles {
@@ -22,7 +23,7 @@ public final class ReportFiles {
      * Reads several reports, for {@link ReportDocument#merged}.
      *
      * @param arguments each {@code LABEL=FILE}, or a file whose name without {@code .json} is its label
-     * @return the reports by label, in the order of the arguments
+     * @return the reports by label, in the order of the arguments. The label of a shard is its name
      * @throws DocumentException if two files have the same label, or as {@link #read} does
      * @throws IOException if a file cannot be read
      */
@@ -35,7 +36,13 @@ public final class ReportFiles {
             String label = equals > 0
                     ? argument.substring(0, equals)
                     : file.getFileName().toString().replaceFirst("\\.json$", "");
-            if (reports.putIfAbsent(label, report) != null) {
+            Optional<String> shard =
+                    ShardResult.in(report).map(result -> result.id().toString());
+            if (shard.filter(reports::containsKey).isPresent()) {
+                throw new DocumentException(
+                        file + " repeats " + shard.get() + ". Merge exactly one result of each shard");
+            }
+            if (reports.putIfAbsent(shard.orElse(label), report) != null) {
                 throw new DocumentException(
                         "two files have the label '" + label + "'. Give each a label of its own, as in one=" + file);
             }

@@ -311,7 +311,7 @@ public record TestSuite(
         return with(
                 label,
                 exitCode,
-                account.map(own -> own.withPlaces(place)),
+                account.map(own -> own.withPlaces(code -> true, place)),
                 limits,
                 placed.apply(causes),
                 placed.apply(notices));

@@ -1,6 +1,7 @@
 package dev.postage.report.document;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -11,13 +12,15 @@ import java.util.stream.Stream;
  * @param changedMethods the new and changed methods, if the sides are commits
  * @param benchmarksOverBudget the names of the benchmarks that were not measured, to save time
  * @param background those of the notes that only say how the sides were measured, and ask nothing of the reader
+ * @param shard present if the comparison is one shard of several
  */
 public record Upgrade(
         List<JarChange> jars,
         List<String> notes,
         @OmittedIfEmpty List<ChangedMethod> changedMethods,
         @OmittedIfEmpty List<String> benchmarksOverBudget,
-        @OmittedIfEmpty List<String> background) {
+        @OmittedIfEmpty List<String> background,
+        Optional<ShardResult> shard) {
 
     public Upgrade {
         jars = List.copyOf(jars);
@@ -25,6 +28,16 @@ public record Upgrade(
         changedMethods = List.copyOf(changedMethods);
         benchmarksOverBudget = List.copyOf(benchmarksOverBudget);
         background = List.copyOf(background);
+    }
+
+    /** A whole comparison. */
+    public Upgrade(
+            List<JarChange> jars,
+            List<String> notes,
+            List<ChangedMethod> changedMethods,
+            List<String> benchmarksOverBudget,
+            List<String> background) {
+        this(jars, notes, changedMethods, benchmarksOverBudget, background, Optional.empty());
     }
 
     /** An upgrade whose notes are all warnings. */

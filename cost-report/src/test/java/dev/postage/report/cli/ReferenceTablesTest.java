@@ -31,7 +31,8 @@ final class ReferenceTablesTest {
     private static final String END = "<!-- end of generated part -->\n";
 
     /** These options are explained on another page, so a link replaces their help text. */
-    private static final Map<String, String> EXPLAINED_ELSEWHERE = """
+    private static final Map<String, String> EXPLAINED_ELSEWHERE =
+            """
             --all-benchmarks Lift the [budget for benchmarks](benchmarks.md#branches-and-upgrades).
             --base Compare the project with [exactly this commit](compare.md#which-commit-is-the-base).
             --baseline Compare with this [baseline](baselines.md).
@@ -57,9 +58,7 @@ final class ReferenceTablesTest {
             --varies Accept [counts that vary](not-exact.md#numbers-that-vary).
             --verbose Print [all details](reading-results.md#a-failure).
             --whole-cost With sizes: [draw the whole cost](sizes.md#charts-and-flame-graphs).
-            """.lines()
-            .map(line -> line.split(" ", 2))
-            .collect(Collectors.toMap(words -> words[0], words -> words[1]));
+            """.lines().map(line -> line.split(" ", 2)).collect(Collectors.toMap(words -> words[0], words -> words[1]));
 
     @Test
     void listsEveryOption() throws IOException {

@@ -98,6 +98,6 @@ final class SuiteIoGateIT {
                         .ends(3)
                         .out())
                 .containsPattern("Archive.starts +file.bytes.read +0.0 +100,")
-                .doesNotContain("+75%+1000000");
+                .doesNotContain("1,000,000 more");
     }
 }

@@ -4,6 +4,7 @@ import dev.postage.report.compare.git.IncludedFiles;
 import dev.postage.report.compare.git.ProjectCopy;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.XmlFile;
+import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
@@ -34,6 +35,8 @@ public final class Build {
     private final Steps steps;
     private final TestJdks jdks = new TestJdks();
     private List<Path> changed = List.of();
+    private List<Integer> shard = List.of();
+    private List<String> renamed = List.of();
     private Optional<Path> folder = Optional.empty();
     private Extent extent = new Extent(/* whole= */ false, /* plain= */ false);
     private boolean first = true;
@@ -87,6 +90,14 @@ public final class Build {
         changed = ChangedModules.of(files).stream().map(checkout::resolve).toList();
     }
 
+    /** From now on, runs only a shard's ordinary tests. The map has the earlier simple names of classes. */
+    public void limitTo(Shard own, Map<String, String> earlierNames) {
+        shard = List.of(own.number(), own.count());
+        renamed = earlierNames.keySet().stream()
+                .map(name -> name + "\t" + earlierNames.get(name))
+                .toList();
+    }
+
     /** Whether earlier counts are outdated, because a later run needed a newer JDK. From then on, all runs use that one. */
     public boolean movedToNewerJdk() {
         return jdks.raised();
@@ -94,7 +105,7 @@ public final class Build {
 
     /** A text that changes with the way in which the project is built. It may contain secrets. */
     public String description() {
-        return arguments + (scenarios ? " with scenarios" : "") + (extent.whole() ? " whole" : "");
+        return arguments + (scenarios ? " with scenarios" : "") + (extent.whole() ? " whole" : "") + shard;
     }
 
     /**
@@ -209,6 +220,8 @@ public final class Build {
         exchange.set("classes", tests.classes());
         exchange.set("excluded", tests.excluded());
         exchange.set("changed", changed);
+        exchange.set("shard", tests.kind() == TestSelection.Kind.ORDINARY ? shard : List.of());
+        exchange.set("renamed", renamed);
         exchange.set("scenarios", scenarios && tests.modules().isEmpty());
         exchange.set("whole", extent.whole());
         exchange.set("plain", extent.plain());

@@ -4,6 +4,7 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
@@ -36,6 +37,7 @@ public final class Checkout implements Builds {
     private final Set<Commit> mixed = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
     private Optional<Commit> current = Optional.empty();
+    private Map<String, String> renamed = Map.of();
 
     /**
      * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
@@ -46,18 +48,24 @@ public final class Checkout implements Builds {
         this.root = folder.resolve("checkout")
                 .resolve(Objects.toString(repository.root().getFileName(), "project"));
         this.build = new Build(
-                root,
-                repository.prefix(),
-                options.buildArguments(),
-                options.subject() != CommitOptions.Subject.TESTS,
-                cleanup,
-                steps);
+                root, repository.prefix(), options.buildArguments(), options.goesBeyondTests(), cleanup, steps);
         this.steps = steps;
     }
 
     /** From now on, skips the modules that the difference between two commits cannot reach. */
     public void limitToChange(Commit base, Commit now) throws LaunchException, InterruptedException {
         build.limitTo(repository.changedFiles(base.hash(), now.hash()));
+    }
+
+    /** From now on, runs only a shard's tests. A renamed class stays in the shard that has its earlier counts. */
+    public void limitToShard(Shard shard, Commit base, Commit now) throws LaunchException, InterruptedException {
+        renamed = repository.renamedClasses(base.hash(), now.hash());
+        build.limitTo(shard, renamed);
+    }
+
+    /** Whether a class may run in another shard than it will when the later commit has become the base. */
+    public boolean followsRenames() {
+        return !renamed.isEmpty();
     }
 
     /** The names of the files that differ between two commits, without their folders. */

@@ -1,7 +1,9 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.document.Shard;
 import dev.postage.report.runs.Glob;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the user asked of a comparison of two commits.
@@ -13,6 +15,7 @@ import java.util.List;
  * @param buildArguments for Maven or Gradle; they may contain secrets
  * @param included paths or globs of ignored files that both checkouts need
  * @param noAdvice the lines and methods whose waste is left out
+ * @param shard present if other jobs do the rest of the comparison
  */
 public record CommitOptions(
         List<String> limits,
@@ -22,11 +25,17 @@ public record CommitOptions(
         boolean allBenchmarks,
         List<String> buildArguments,
         List<String> included,
-        List<Glob> noAdvice) {
+        List<Glob> noAdvice,
+        Optional<Shard> shard) {
     public CommitOptions {
         limits = List.copyOf(limits);
         buildArguments = List.copyOf(buildArguments);
         included = List.copyOf(included);
+    }
+
+    /** Whether scenarios, cost tests and benchmarks are wanted. Of several shards, the first has them all. */
+    public boolean goesBeyondTests() {
+        return subject != Subject.TESTS && shard.map(Shard::number).orElse(1) == 1;
     }
 
     /** What is measured. */

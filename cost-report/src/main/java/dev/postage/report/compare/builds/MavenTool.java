@@ -40,6 +40,7 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
             "ModuleReporter",
             "Parameters",
             "Reactor",
+            "ShardClasses",
             "TestConfigurer",
             "TestNarrower");
 

@@ -24,9 +24,12 @@ final class Parameters {
 
     /** Empty if it has no value. */
     String get(String name) throws ReflectiveOperationException {
+        return value(name).map(Object::toString).orElse("");
+    }
+
+    Optional<Object> value(String name) throws ReflectiveOperationException {
         Optional<Field> field = member(name, Class::getDeclaredFields);
-        Object value = field.isPresent() ? field.get().get(mojo) : null;
-        return value == null ? "" : value.toString();
+        return field.isPresent() ? Optional.ofNullable(field.get().get(mojo)) : Optional.empty();
     }
 
     void set(String name, Object value) throws ReflectiveOperationException {

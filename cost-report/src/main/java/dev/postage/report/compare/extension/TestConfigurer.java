@@ -1,5 +1,6 @@
 package dev.postage.report.compare.extension;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
@@ -33,7 +34,7 @@ public final class TestConfigurer implements MojoExecutionListener {
             } else if (execution.getGoal().equals("build-classpath")) {
                 reportClassPath(module);
             }
-        } catch (ReflectiveOperationException | DependencyResolutionRequiredException e) {
+        } catch (ReflectiveOperationException | IOException | DependencyResolutionRequiredException e) {
             throw new MojoExecutionException("Postage cannot configure this plugin: " + e, e);
         }
     }
@@ -55,7 +56,7 @@ public final class TestConfigurer implements MojoExecutionListener {
     }
 
     private static void configureTests(MavenProject module, MojoExecution execution, Parameters parameters)
-            throws ReflectiveOperationException {
+            throws ReflectiveOperationException, IOException {
         Path reports = Exchange.scratch(module, execution.getArtifactId() + " " + execution.getExecutionId());
 
         if (!Exchange.isSet("tests")
@@ -66,6 +67,9 @@ public final class TestConfigurer implements MojoExecutionListener {
             return;
         }
         narrow(module, new TestNarrower(parameters));
+        if (Exchange.isSet("shard")) {
+            new ShardClasses().applyTo(parameters);
+        }
         reportEveryTest(parameters, reports);
         reportTestClasses(module, parameters);
         Exchange.report(module, "reports", reports);

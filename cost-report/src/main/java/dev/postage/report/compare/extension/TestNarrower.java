@@ -22,7 +22,7 @@ final class TestNarrower {
     void keepClasses(List<String> classes) throws ReflectiveOperationException {
         // Surefire matches file names, with either separator, and gives '!', '#' and ',' a meaning of their own
         String others = classes.stream()
-                .map(name -> name.replaceAll("\\W", "."))
+                .map(name -> name.replaceAll("[^\\w\\p{L}]", "."))
                 .collect(joining("|", "%regex[(?:(?:", ")[.$].*)?+.+]"));
         if (!exclude("includedExcludedTests", "getIncludedAndExcludedTests", Collections.singletonList(others))) {
             // before 2.19; the list has the defaults, which any other exclusion replaces

@@ -3,6 +3,7 @@ package dev.postage.report.compare.git;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.compare.tools.ShellQuoting;
+import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.TempFolder;
@@ -15,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +28,9 @@ import java.util.regex.Pattern;
 public final class WorkingCopy {
     /** A file in the output of {@code diff-tree -z}. */
     private static final Pattern CHANGE = Pattern.compile(":[0-9a-f ]+[A-Z]\0([^\0]+)");
+
+    /** The path of a source file, whose group is the name of its class. */
+    private static final String SOURCE = "^(?:.*/)?([^/]+)\\.(?:java|kt|groovy|scala)$";
 
     private final Path directory;
     private final Path root;
@@ -118,6 +124,38 @@ public final class WorkingCopy {
                 .git()
                 .required("diff-tree", "-r", "-z", "--no-renames", "--ignore-submodules=none", from, to, "--");
         return CHANGE.matcher(changes).results().map(change -> change.group(1)).toList();
+    }
+
+    /**
+     * The hash of {@code HEAD}, with a digest of any changes that a snapshot adds. New files only count if they are
+     * sources, because each job writes logs and results of its own.
+     */
+    public String identity(String snapshot) throws LaunchException, InterruptedException {
+        Git git = store(repository).git();
+        List<String> changes = CHANGE.matcher(git.required("diff-tree", "-r", "-z", "HEAD", snapshot, "--"))
+                .results()
+                .filter(change ->
+                        !change.group().startsWith(":000000") || change.group(1).matches("(.*/)?src/.*|" + SOURCE))
+                .map(MatchResult::group)
+                .toList();
+        return git.created("rev-parse", "HEAD")
+                + (changes.isEmpty() ? "" : " with the uncommitted changes " + Sha256.abbreviated(changes.toString()));
+    }
+
+    /** The simple names of the classes that are new because their file was renamed, each with its earlier name. */
+    public Map<String, String> renamedClasses(String from, String to) throws LaunchException, InterruptedException {
+        String[] words = store(repository)
+                .git()
+                .required("diff-tree", "-r", "-z", "-M20%", "--name-status", "--diff-filter=R", from, to, "--")
+                .split("\0", 0);
+        Map<String, String> renamed = new TreeMap<>();
+        for (int i = 2; i < words.length; i += 3) {
+            if (words[i].matches(SOURCE)) {
+                renamed.put(words[i].replaceFirst(SOURCE, "$1"), words[i - 1].replaceFirst(SOURCE, "$1"));
+            }
+        }
+        files(from).forEach(file -> renamed.remove(file.replaceFirst(SOURCE, "$1")));
+        return renamed;
     }
 
     /** The paths of a commit's files, without those in submodules. */

@@ -20,24 +20,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Describes one edited method for the report.
  *
  * @param rules for the workloads that ran it, starting with the one that matters most
+ * @param strict whether doubling fails
  */
-record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
+record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean strict) {
     /** These calls only drive a loop or box a value, so they weigh a tenth. */
     private static final Pattern PLUMBING =
             Pattern.compile("java\\..*#(iterator|hasNext|next|size|valueOf|\\w+Value)|lambda");
 
-    static ChangedMethodBuilder of(EditedMethod method, List<DoublingRule> all, boolean strict) {
-        MethodKey key = method.key();
+    static ChangedMethodBuilder of(MethodKey key, List<DoublingRule> all, boolean strict) {
         return new ChangedMethodBuilder(
-                method,
+                key,
                 all.stream()
                         .filter(rule -> present(rule.work(), key).calls() > 0
                                 || rule.work().compares(key))
@@ -45,7 +46,8 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
                                 .thenComparing(rule -> rule.doubled(key).isEmpty())
                                 .thenComparing(rule -> !rule.work().compares(key))
                                 .thenComparingLong(rule -> -compared(rule, key).percent()))
-                        .toList());
+                        .toList(),
+                strict);
     }
 
     private static boolean fails(DoublingRule rule, MethodKey key, boolean strict) {
@@ -54,33 +56,43 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
                 : strict && rule.doubled(key).isPresent();
     }
 
-    /** @param strict whether doubling fails */
-    ChangedMethod build(boolean strict, List<Waste> waste, Optional<String> source) {
-        MethodKey key = method.key();
+    ChangedMethod build(EditedMethod method, Stream<Waste> waste, Optional<String> source) {
+        return build(
+                ChangedCode.of(method.change()),
+                method.lines().stream().collect(Collectors.toMap(line -> line, method.changedLines()::contains)),
+                waste.map(each -> new ChangedMethod.Remedy(
+                                each.rule(), each.line().line(), each.problem() + ".", each.remedy()))
+                        .toList(),
+                source);
+    }
+
+    /** @param lines whether each of its lines has changed */
+    ChangedMethod build(
+            ChangedCode code, Map<Integer, Boolean> lines, List<ChangedMethod.Remedy> advice, Optional<String> source) {
         Optional<DoublingRule> lead = rules.stream().findFirst();
         Optional<MetricId> doubled = lead.flatMap(rule -> rule.doubled(key));
         Map<SourceSite, Counts> sites =
                 lead.map(rule -> present(rule.work(), key).sites()).orElse(Map.of());
-        ChangedCode code = ChangedCode.of(method.change());
-        Optional<Integer> line =
-                telling(sites, method.changedLines()).map(SourceSite::line).or(code::line);
+
+        Optional<Integer> line = telling(sites, number -> lines.getOrDefault(number, false))
+                .map(SourceSite::line)
+                .or(code::line);
         return new ChangedMethod(
                 new ChangedCode(code.kind(), code.className(), code.method(), code.descriptor(), code.file(), line),
                 rules.stream().map(rule -> compared(rule, key)).toList(),
                 doubled,
                 lead.filter(rule -> fails(rule, key, strict)).isPresent(),
                 Optional.empty(),
-                method.lines().stream().map(number -> line(number, sites)).toList(),
-                waste.stream()
-                        .map(each -> new ChangedMethod.Remedy(
-                                each.rule(), each.line().line(), each.problem() + ".", each.remedy()))
+                lines.keySet().stream()
+                        .sorted()
+                        .map(number -> line(number, lines.get(number), sites))
                         .toList(),
+                advice,
                 source);
     }
 
     /** Each finding once, however many workloads show it. */
-    Stream<Waste> waste(WasteSearch search, List<Waste> inScenarios, RepeatedWork repeats) {
-        MethodKey key = method.key();
+    Stream<Waste> waste(EditedMethod method, WasteSearch search, List<Waste> inScenarios, RepeatedWork repeats) {
         Map<String, Waste> found = new LinkedHashMap<>();
         inScenarios.stream()
                 .filter(each ->
@@ -121,15 +133,15 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
         return showsComparison(work, key) ? work.after(key) : work.all().getOrDefault(key, MethodCost.NONE);
     }
 
-    private ChangedMethod.Line line(int number, Map<SourceSite, Counts> sites) {
+    private static ChangedMethod.Line line(int number, boolean changed, Map<SourceSite, Counts> sites) {
         Counts sum = sites.keySet().stream()
                 .filter(site -> site.line() == number)
                 .map(sites::get)
                 .reduce(Counts.ZERO, Counts::plus);
-        Optional<SourceSite> call = telling(sites, Set.of(number));
+        Optional<SourceSite> call = telling(sites, line -> line == number);
         return new ChangedMethod.Line(
                 number,
-                method.changedLines().contains(number),
+                changed,
                 call.map(Actions::describeCall).orElse(""),
                 call.map(site -> sites.get(site).extra(MethodCost.ENTRIES)).orElse(0L),
                 sum.instructions(),
@@ -137,9 +149,9 @@ record ChangedMethodBuilder(EditedMethod method, List<DoublingRule> rules) {
     }
 
     /** The call in these lines that says most about their cost. */
-    private static Optional<SourceSite> telling(Map<SourceSite, Counts> sites, Set<Integer> lines) {
+    private static Optional<SourceSite> telling(Map<SourceSite, Counts> sites, IntPredicate lines) {
         return sites.keySet().stream()
-                .filter(site -> lines.contains(site.line()))
+                .filter(site -> lines.test(site.line()))
                 .max(Comparator.comparingLong(
                                 (SourceSite site) -> sites.get(site).instructions()
                                         / (PLUMBING.matcher(site.callee()).matches() ? 10 : 1))

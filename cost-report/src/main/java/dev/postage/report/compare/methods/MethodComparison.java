@@ -4,11 +4,13 @@ import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.ShardResult;
 import dev.postage.report.files.SourceText;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceFiles;
@@ -20,9 +22,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Collects what the edited methods cost in each workload of a comparison. Not thread-safe. */
 public final class MethodComparison {
@@ -30,6 +34,7 @@ public final class MethodComparison {
     private final List<MethodWorkload> workloads = new ArrayList<>();
     private final List<Waste> inScenarios = new ArrayList<>();
     private final List<RepeatedCall> watched = new ArrayList<>();
+    private final Map<MethodKey, ChangedMethod> rows = new LinkedHashMap<>();
 
     public MethodComparison(Edits edits) {
         this.edits = edits;
@@ -76,7 +81,8 @@ public final class MethodComparison {
                 modules.stream()
                         .flatMap(module -> module.layout().classFolders().stream())
                         .toList(),
-                options.strict(),
+                // only the merged shards show whether a method has doubled
+                options.strict() && options.shard().isEmpty(),
                 options.noAdvice());
     }
 
@@ -91,20 +97,29 @@ public final class MethodComparison {
         RepeatedWork repeats = new RepeatedWork(watched);
         Map<String, Optional<String>> digests = new HashMap<>();
         List<DoublingRule> rules = workloads.stream().map(DoublingRule::new).toList();
-        return edits.methods().values().stream()
-                .map(method -> ChangedMethodBuilder.of(method, rules, strict))
-                // a static initialiser is only listed for lambdas that ran
-                .filter(each ->
-                        !each.rules().isEmpty() || !each.method().key().name().equals("<clinit>"))
-                .map(each -> each.build(
-                        strict,
-                        each.waste(search, inScenarios, repeats)
-                                .filter(waste -> noAdvice.stream().noneMatch(waste::isAt))
-                                .toList(),
-                        digests.computeIfAbsent(
-                                each.method().key().className(),
-                                any -> digest(each.method().change(), sources))))
-                .sorted(Comparator.comparing(
+        for (EditedMethod method : edits.methods().values()) {
+            ChangedMethodBuilder builder = ChangedMethodBuilder.of(method.key(), rules, strict);
+            // a static initialiser is only listed for lambdas that ran
+            if (!builder.rules().isEmpty() || !method.key().name().equals("<clinit>")) {
+                Stream<Waste> advice = builder.waste(method, search, inScenarios, repeats)
+                        .filter(waste -> noAdvice.stream().noneMatch(waste::isAt));
+                Optional<String> source =
+                        digests.computeIfAbsent(method.key().className(), any -> digest(method.change(), sources));
+                rows.put(method.key(), builder.build(method, advice, source));
+            }
+        }
+        return ranked(rows.values().stream());
+    }
+
+    /** The latest {@link #result}, in the form in which those of several shards can be added up. */
+    public List<ShardResult.Method> forMerging() {
+        return rows.keySet().stream()
+                .map(key -> new ShardResult.Method(key, rows.get(key), ShardMethods.sums(key, workloads)))
+                .toList();
+    }
+
+    static List<ChangedMethod> ranked(Stream<ChangedMethod> methods) {
+        return methods.sorted(Comparator.comparing(
                                 (ChangedMethod method) -> method.doubled().isEmpty())
                         .thenComparing(method -> method.advice().isEmpty())
                         .thenComparingDouble(method -> -weight(method)))

@@ -154,12 +154,12 @@ public final class Findings {
         }
     }
 
-    /** The merged reports, without the settlement; there must be at least one. */
+    /** The merged reports, without the settlement. */
     public ReportDocument merged() {
         return ReportDocument.merged(reports);
     }
 
-    /** The report on everything so far; there must be at least one. */
+    /** The report on everything so far. */
     public ReportDocument report() {
         List<String> all = Stream.of(differences.notes(), notes, background)
                 .flatMap(List::stream)

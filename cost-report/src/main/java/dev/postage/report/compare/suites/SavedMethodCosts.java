@@ -180,10 +180,8 @@ public record SavedMethodCosts(
                 .flatMap(JudgedSuite::replacedRows)
                 .forEach(row -> row.costsOf(key -> edits.methods().containsKey(key) && !judged.contains(key))
                         .forEach((key, cost) -> sums.all().merge(key, cost, MethodCost::plus)));
-        bases.values().stream()
-                .map(ModuleBase::module)
-                .distinct()
-                .flatMap(module -> rows.getOrDefault(module, Map.of()).values().stream())
+        rows.values().stream()
+                .flatMap(module -> module.values().stream())
                 .map(text -> List.of(text.split(" ", 0)))
                 .forEach(words -> add(words, Long.parseLong(words.get(0)), successors, sums.allBefore()));
         dropUnmeasured(sums, verdicts.values());

@@ -59,6 +59,17 @@ public record SavedSuites(
                 counted.build().adjustments().notes());
     }
 
+    /** A shard may have had no tests in a module. Those that it has there now are then simply new. */
+    public SavedSuites withModulesOf(CountedSuites now) {
+        Map<String, SavedSuite> all = new TreeMap<>(baselines);
+        now.suites().forEach((module, suite) -> {
+            if (!troubles.containsKey(module) && suite.isComplete()) {
+                all.computeIfAbsent(module, name -> SuiteBaseline.of(suite.withTests(List.of())));
+            }
+        });
+        return new SavedSuites(all, troubles, failing, unfinished, ran, skipped, missing, code, methodCosts, notes);
+    }
+
     /** Without the modules that another build has skipped. */
     public SavedSuites limitedTo(BuildResult build) {
         Map<String, SavedSuite> tested = new TreeMap<>(baselines);

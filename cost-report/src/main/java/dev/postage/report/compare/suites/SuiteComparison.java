@@ -144,7 +144,7 @@ public record SuiteComparison(
     private void addChangedMethods(Map<String, JudgedSuite> verdicts) {
         List<CodeChange> changed =
                 SuiteBooks.withoutStartup(edits.changes(), now.suites().values());
-        String first = verdicts.keySet().iterator().next();
+        String first = verdicts.keySet().stream().findFirst().orElse("");
         verdicts.replaceAll((module, judged) -> {
             Set<MethodKey> checked = changed.isEmpty() || module.equals(first)
                     ? Set.of()

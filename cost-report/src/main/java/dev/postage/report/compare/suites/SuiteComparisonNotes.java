@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.document.Shard;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
 import java.util.Collection;
@@ -25,7 +26,7 @@ public record SuiteComparisonNotes(
     private static final Pattern MISSING_FILE = Pattern.compile("\\b(FileNotFound|NoSuchFile)Exception\\b");
 
     /** What the reader should act on, starting with the most important. */
-    public List<String> warnings() {
+    public List<String> warnings(Optional<Shard> shard) {
         Set<String> modulesBefore = before.baselines().keySet();
         Set<String> modulesNow = now.suites().keySet();
         List<ReportedTest> cutShort = cutShort();
@@ -43,7 +44,8 @@ public record SuiteComparisonNotes(
                                 except(modulesNow, modulesBefore)
                                         .filter(module -> !before.troubles().containsKey(module))),
                         modules(
-                                "No tests run any more in",
+                                "No tests run any more in"
+                                        + shard.map(own -> " " + own + " of").orElse(""),
                                 except(modulesBefore, modulesNow)
                                         .filter(module -> !now.troubles().containsKey(module))))
                 .flatMap(Optional::stream)

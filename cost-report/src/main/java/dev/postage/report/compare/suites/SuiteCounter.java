@@ -36,6 +36,11 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
      * @throws LaunchException if a module could not be counted, and no other has any tests
      */
     public CountedSuites count() throws LaunchException, IOException, InterruptedException {
+        return count(/* inShard= */ false);
+    }
+
+    /** The same. A shard may have got only tests that cannot be counted, which is no error if its build finishes. */
+    public CountedSuites count(boolean inShard) throws LaunchException, IOException, InterruptedException {
         BuildResult first = builds.run(
                 "testing",
                 commit,
@@ -52,7 +57,9 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
         counts.find(Reconciliation::lost).forEach(test -> statuses.putIfAbsent(test, TestStatus.LOST));
         boolean erratic = statuses.size() > failed.size() || !outcomes.retried().isEmpty();
         List<ReportedTest> recounted = repair(first, plain, counts, statuses);
-        requireTests(counts, first);
+        if (!inShard || !first.failures().isEmpty()) {
+            requireTests(counts, first);
+        }
         List<ReportedTest> spoilt = counts.find(Reconciliation::withFailedAttempts);
         counts.drop(spoilt);
         Stream.concat(spoilt.stream(), counts.find(Reconciliation::missing).stream())

@@ -5,6 +5,7 @@ import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Checked;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
@@ -41,6 +42,9 @@ final class AccountNotes {
     static List<String> brief(ReportDocument report) {
         Account account = new Account(report);
         List<String> notes = new ArrayList<>();
+        ShardResult.in(report)
+                .ifPresent(result -> notes.add("This is only " + result.id()
+                        + ". For the verdict, give the JSON of all shards to 'postage merge'."));
         if (account.checkedNothing()
                 && report.suites().stream()
                         .anyMatch(suite -> !suite.checked().notChecked().isEmpty())) {

@@ -4,6 +4,7 @@ import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.suite.SuiteSummary;
@@ -107,7 +108,11 @@ final class ReportSummary {
             parts.add(PlainText.counted(report.failed().size(), "failure"));
         }
         List<? extends ReportDocument.Entry> scenarios = withTests ? report.measured() : report.scenarios();
-        if (!scenarios.isEmpty() || report.suites().isEmpty()) {
+        if (ShardResult.in(report).isPresent()
+                && scenarios.isEmpty()
+                && report.suites().isEmpty()) {
+            parts.add("no tests in this shard");
+        } else if (!scenarios.isEmpty() || report.suites().isEmpty()) {
             parts.add(PlainText.counted(scenarios.size(), "scenario") + ": "
                     + VerdictFormatter.sums(scenarios.stream().map(Account::of)));
         }

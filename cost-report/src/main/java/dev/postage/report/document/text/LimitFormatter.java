@@ -1,20 +1,48 @@
 package dev.postage.report.document.text;
 
+import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
-/** Formats limits in the syntax that users write, and says where each was set. */
+/** Formats limits in words or in the syntax that users write, and says where each was set. */
 public final class LimitFormatter {
     private LimitFormatter() {}
 
     public static String limit(Limit limit) {
         return limit.measure().displayName() + "<=" + bound(limit);
+    }
+
+    /**
+     * The right-hand side of a limit in words, such as {@code 30 % more}. Of a percentage and an amount, it gives the
+     * one that allows more from this baseline.
+     */
+    public static String inWords(Limit limit, Optional<Amount> baseline) {
+        if (!(limit.bound() instanceof Bound.Growth growth)
+                || limit.complexity().isPresent()) {
+            return bound(limit);
+        }
+        BigDecimal percent = growth.percent();
+        String share = percent.abs().toPlainString() + " %";
+        if (percent.signum() < 0 || growth.floor().signum() == 0) {
+            return percent.signum() == 0 ? "no more" : share + (percent.signum() < 0 ? " less" : " more");
+        }
+        BigDecimal floor = growth.floor();
+        String amount = limit.measure().id().type().isTime()
+                ? Durations.of(floor)
+                : Numbers.fixed(floor, Math.max(0, floor.scale()), RoundingMode.UNNECESSARY);
+        return baseline.map(before ->
+                                Numbers.value(before).abs().multiply(percent).movePointLeft(2))
+                        .map(byShare -> byShare.compareTo(floor) < 0 ? amount : share)
+                        .orElse(share + " or " + amount)
+                + " more";
     }
 
     /** The right-hand side of a limit, such as {@code +5%}. */

@@ -10,6 +10,7 @@ import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.report.compare.Shards;
 import dev.postage.report.compare.builds.Adjustments;
 import dev.postage.report.compare.builds.BuildLog;
 import dev.postage.report.compare.builds.BuildResult;
@@ -25,6 +26,8 @@ import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Shard;
+import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
@@ -81,8 +84,14 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
 
     /** Compares the commits, with the script's {@code options}, {@code limit} and {@code accept} lines. */
     ReportDocument compare() throws Exception {
-        CountedSuites now = counter(NOW).count();
-        MovedTests moved = new MovedTests(SavedSuites.of(counter(BASE).count()), now);
+        return compare(Optional.empty());
+    }
+
+    /** The same as one shard, whose script has only its own tests. It may name another {@code commit}. */
+    ReportDocument compare(Optional<Shard> shard) throws Exception {
+        CountedSuites now = counter(NOW).count(shard.isPresent());
+        SavedSuites before = SavedSuites.of(counter(BASE).count(shard.isPresent()));
+        MovedTests moved = new MovedTests(shard.isPresent() ? before.withModulesOf(now) : before, now);
         runs.clear();
         String options = script.getOrDefault("options", "");
         Set<String> unchanged = testsOf(NOW).stream()
@@ -108,6 +117,25 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         List.of(),
                         List.of(),
                         methods.result(folder, module(NOW).layout().main(), false, List.of())));
+        if (shard.isPresent()) {
+            Map<String, String> lines = script.containsKey("accept")
+                    ? Map.of("abc1234", "Postage-Accept: " + script.get("accept"))
+                    : Map.of();
+            ShardResult.Request request = new ShardResult.Request(
+                    BASE.hash(),
+                    script.getOrDefault("commit", NOW.hash()),
+                    options,
+                    options.contains("strict"),
+                    options.contains("require-checked"),
+                    lines);
+            return Shards.settle(
+                    findings.report(),
+                    shard.get(),
+                    request,
+                    methods.forMerging(),
+                    now.unmatched(Stream.ofNullable(script.get("limit")).toList()),
+                    now.lackingCounts());
+        }
         List<AcceptLine> accepted = Stream.ofNullable(script.get("accept"))
                 .map(line ->
                         AcceptLine.parse("abc1234", "Postage-Accept: " + line).orElseThrow())

@@ -207,7 +207,9 @@ final class SuiteTables {
             Table.Row row = table.row().add(Cell.text(each.test()));
             // the results of earlier releases have only the allowed value
             LimitSections.addValues(row, check.measure(), check.outcome(), numbers)
-                    .numbers(check.limit().map(LimitFormatter::bound).orElse(numbers.allowed()));
+                    .numbers(check.limit()
+                            .map(limit -> LimitFormatter.inWords(limit, check.baseline()))
+                            .orElse(numbers.allowed()));
         }
         return table;
     }

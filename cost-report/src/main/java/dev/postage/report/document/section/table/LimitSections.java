@@ -15,6 +15,7 @@ import dev.postage.report.document.text.FormattedLimitCheck;
 import dev.postage.report.document.text.LimitFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
@@ -52,10 +53,10 @@ public final class LimitSections {
                 .numbers(sides.before(), sides.now(), "change")
                 .text("limit", "set by");
         List<LimitCheck> strictest = Breaches.strictest(ranked);
-        strictest.forEach(check -> addLimit(addValues(table.row(), check), check.limit()));
+        strictest.forEach(check -> addLimit(addValues(table.row(), check), check));
         ranked.stream()
                 .filter(check -> !strictest.contains(check))
-                .forEach(check -> addLimit(table.row().text("also broken", "", "", ""), check.limit()));
+                .forEach(check -> addLimit(table.row().text("also broken", "", "", ""), check));
         return table;
     }
 
@@ -94,7 +95,7 @@ public final class LimitSections {
     }
 
     private static void addCheck(Table.Row row, LimitCheck check) {
-        addLimit(addValues(row, check).numbers(FormattedLimitCheck.of(check).allowed()), check.limit());
+        addLimit(addValues(row, check).numbers(FormattedLimitCheck.of(check).allowed()), check);
         check.waiver().ifPresent(reason -> row.text("waived"));
     }
 
@@ -109,9 +110,17 @@ public final class LimitSections {
                 .numbers(numbers.change());
     }
 
-    private static void addLimit(Table.Row row, Limit limit) {
+    private static void addLimit(Table.Row row, LimitCheck check) {
+        Limit limit = check.limit();
+        // users know their own limits by their syntax, but have never seen a default with two parts
+        boolean unfamiliar = limit.origin() instanceof Origin.BuiltIn
+                && limit.bound() instanceof Bound.Growth growth
+                && growth.floor().signum() > 0;
         // the value of the option would repeat the limit
-        row.add(Cell.code(LimitFormatter.limit(limit)))
+        row.add(
+                        unfamiliar
+                                ? Cell.text(LimitFormatter.inWords(limit, check.before()))
+                                : Cell.code(LimitFormatter.limit(limit)))
                 .text(LimitFormatter.origin(limit.origin()).replaceFirst("(?s)^(--limit) .*", "$1"));
     }
 }

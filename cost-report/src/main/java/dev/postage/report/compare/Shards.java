@@ -1,0 +1,128 @@
+package dev.postage.report.compare;
+
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.methods.ShardMethods;
+import dev.postage.report.document.AcceptedReport;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.MeasuredPlaces;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.Shard;
+import dev.postage.report.document.ShardReports;
+import dev.postage.report.document.ShardResult;
+import dev.postage.report.document.Upgrade;
+import dev.postage.report.files.Sha256;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.accept.AcceptLine;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Divides the verdict of a comparison. A shard judges its own rows, and leaves to the merge whatever depends on all of
+ * them: the changed methods, the lines that would accept their costs, and whether enough was checked.
+ */
+public final class Shards {
+    /** The build arguments that may choose tests. The others may be secret, or differ from job to job. */
+    private static final Pattern SELECTION =
+            Pattern.compile("[^=/\\\\]*|(-D(it\\.)?test|-D(g|excludedG)roups|--tests)=.*");
+
+    private Shards() {}
+
+    static ShardResult.Request request(WorkingCopy repository, Commit base, Commit now, CommitOptions options)
+            throws LaunchException, InterruptedException {
+        Map<String, String> lines = new LinkedHashMap<>(repository.messagesSince(base.hash()));
+        lines.replaceAll((commit, message) ->
+                message.lines().filter(AcceptLine::isIntended).collect(Collectors.joining("\n")));
+        lines.values().removeIf(String::isEmpty);
+        List<Object> choices = List.of(
+                repository.prefix(),
+                options.subject(),
+                options.limits(),
+                options.strict(),
+                options.requireChecked(),
+                options.buildArguments().stream()
+                        .filter(SELECTION.asMatchPredicate())
+                        .toList());
+        return new ShardResult.Request(
+                base.hash(),
+                repository.identity(now.hash()),
+                Sha256.abbreviated(choices.toString()),
+                options.strict(),
+                options.requireChecked(),
+                lines);
+    }
+
+    /** The final report of one shard. The last three parameters are those of a {@link ShardResult}. */
+    public static ReportDocument settle(
+            ReportDocument found,
+            Shard shard,
+            ShardResult.Request request,
+            List<ShardResult.Method> methods,
+            List<String> unmatchedLimits,
+            List<String> uncheckedModules) {
+        ReportDocument report = ShardReports.allowingNewTests(found);
+        List<AcceptLine> lines = CommitMessages.of(request.acceptLines()).lines();
+        return new ShardResult(
+                        shard,
+                        request,
+                        lines.isEmpty() ? Optional.empty() : Optional.of(report),
+                        methods,
+                        unmatchedLimits,
+                        uncheckedModules)
+                .addTo(new AcceptedReport(report, lines).accepted());
+    }
+
+    /**
+     * Merges reports as {@link ReportDocument#merged} does, after making one of those that are shards.
+     *
+     * @throws DocumentException as {@link ShardReports#join} does
+     * @throws LimitException if a limit applies in no shard
+     */
+    public static ReportDocument merge(Map<String, ReportDocument> reports) throws DocumentException, LimitException {
+        List<ReportDocument> shards = reports.values().stream()
+                .filter(report -> ShardResult.in(report).isPresent())
+                .sorted(Comparator.comparingInt(
+                        report -> ShardResult.in(report).orElseThrow().id().number()))
+                .toList();
+        if (shards.size() == reports.size()) {
+            return whole(shards);
+        }
+        Map<String, ReportDocument> all = new LinkedHashMap<>(reports);
+        if (all.values().removeAll(shards)) {
+            // no label of the user's has an equals sign
+            all.put("shards=" + shards.size(), whole(shards));
+        }
+        return ReportDocument.merged(all);
+    }
+
+    private static ReportDocument whole(List<ReportDocument> reports) throws DocumentException, LimitException {
+        ReportDocument joined = ShardReports.join(reports);
+        List<ShardResult> shards = reports.stream()
+                .flatMap(report -> ShardResult.in(report).stream())
+                .toList();
+        for (String limit : shards.get(0).unmatchedLimits()) {
+            if (joined.failed().isEmpty()
+                    && shards.stream().allMatch(shard -> shard.unmatchedLimits().contains(limit))) {
+                throw new LimitException(
+                        limit, "matches nothing in any shard. Use a pattern for package.Class.method or an endpoint");
+            }
+        }
+        ShardResult.Request request = shards.get(0).request();
+        Upgrade all = joined.upgrade().orElseThrow();
+        ReportDocument report = MeasuredPlaces.applyTo(joined.of(new Upgrade(
+                all.jars(),
+                all.notes(),
+                ShardMethods.merge(shards, request.strict()),
+                all.benchmarksOverBudget(),
+                all.background())));
+        return new Account(CommitMessages.of(request.acceptLines()).applyTo(report)).settled(request.requireChecked());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.postage.report.compare.extension;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Array;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/** Picks the test classes of a shard, as {@code BuildExchange} describes. */
+final class ShardClasses {
+    private final int number = Integer.parseInt(Exchange.setting("shard").get(0));
+    private final int count = Integer.parseInt(Exchange.setting("shard").get(1));
+    private final Map<String, String> renamed = Exchange.setting("renamed").stream()
+            .map(row -> row.split("\t", 2))
+            .collect(Collectors.toMap(row -> row[0], row -> row[1], (one, other) -> one));
+
+    /** Narrows an execution. One with a suite file, or with tests from jars, runs whole in the first shard. */
+    void applyTo(Parameters parameters) throws ReflectiveOperationException, IOException {
+        boolean hasSuiteFile = hasItems(parameters.value("suiteXmlFiles"))
+                && parameters.get("test").isEmpty();
+        File folder = new File(parameters.get("testClassesDirectory"));
+        if (hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
+            if (number > 1) {
+                parameters.set("skip", true);
+            }
+        } else if (folder.isDirectory() && !Exchange.isSet("classes")) {
+            new TestNarrower(parameters).keepClasses(classesIn(folder.toPath()));
+        }
+    }
+
+    private static boolean hasItems(Optional<Object> array) {
+        return array.isPresent() && Array.getLength(array.get()) > 0;
+    }
+
+    private List<String> classesIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            return files.map(file -> folder.relativize(file).toString().replace(File.separatorChar, '.'))
+                    .filter(file -> file.endsWith(".class"))
+                    .map(file -> file.replaceFirst("((?<=[^.])\\$[^.]*)?\\.class$", ""))
+                    .distinct()
+                    .filter(name -> contains(name.substring(name.lastIndexOf('.') + 1)))
+                    .collect(Collectors.toList());
+        }
+    }
+
+    private boolean contains(String simpleName) {
+        CRC32 hash = new CRC32();
+        hash.update(renamed.getOrDefault(simpleName, simpleName).getBytes(StandardCharsets.UTF_8));
+        return hash.getValue() % count == number - 1;
+    }
+}

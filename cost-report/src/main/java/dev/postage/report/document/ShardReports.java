@@ -1,0 +1,126 @@
+package dev.postage.report.document;
+
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.Unchecked;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Checks that the reports of some shards make up one comparison, and joins their rows. */
+public final class ShardReports {
+    private static final int MAX_NAMED = 8;
+
+    private ShardReports() {}
+
+    /** The same report, in which a suite of only new tests passes, since other shards may have the old ones. */
+    public static ReportDocument allowingNewTests(ReportDocument report) {
+        List<TestSuite> suites = report.suites().stream()
+                .map(suite -> hasOnlyNewTests(suite) ? suite.with(suite.label(), 0, suite.account()) : suite)
+                .toList();
+        return suites.equals(report.suites())
+                ? report
+                : report.with(
+                        new DocumentMerger(Map.of("", report.with(0, suites)))
+                                .exitCode()
+                                .code(),
+                        suites);
+    }
+
+    private static boolean hasOnlyNewTests(TestSuite suite) {
+        return suite.checked().notChecked().stream()
+                                .filter(row -> row.reason() == Unchecked.NEW)
+                                .count()
+                        == suite.tests().size()
+                && suite.checked().outside().stream().noneMatch(LargeGrowth::fails)
+                && Stream.of(suite.unfinishedFiles(), suite.failedClasses(), suite.unmeasuredLimits())
+                        .allMatch(List::isEmpty);
+    }
+
+    /**
+     * Joins the reports. The changed methods, the accepted costs and the exit code are still to be settled.
+     *
+     * @param reports of different shards, by their numbers; at least one
+     * @throws DocumentException if a shard is missing or is part of another comparison, or none has measured anything
+     */
+    public static ReportDocument join(List<ReportDocument> reports) throws DocumentException {
+        List<ShardResult> shards = reports.stream()
+                .flatMap(report -> ShardResult.in(report).stream())
+                .toList();
+        for (ShardResult other : shards) {
+            requireSameComparison(shards.get(0), other);
+        }
+        requireAll(shards.stream().map(ShardResult::id).toList());
+        Map<String, ReportDocument> parts = new LinkedHashMap<>();
+        for (int i = 0; i < shards.size(); i++) {
+            parts.put("shard " + (i + 1), shards.get(i).beforeAccepting().orElse(reports.get(i)));
+        }
+        ReportDocument all = new Account(ReportDocument.merged(parts))
+                .lacking(shards.stream()
+                        .flatMap(shard -> shard.uncheckedModules().stream())
+                        .distinct()
+                        .toList());
+        if (all.suites().isEmpty() && all.scenarios().isEmpty()) {
+            throw new DocumentException("no shard has measured anything. If the tests need a profile, goal or task,"
+                    + " give it to each shard after '--'");
+        }
+        List<Set<MethodKey>> listed = reports.stream()
+                .filter(report -> !report.suites().isEmpty())
+                .map(ShardReports::changedIn)
+                .toList();
+        // a shard that ran a static initialiser has compared it as startup, and does not list it
+        Predicate<ChangedCode> kept = code ->
+                !code.key().name().equals("<clinit>") || listed.stream().allMatch(keys -> keys.contains(code.key()));
+        return all.with(
+                all.exitCode(),
+                all.suites().stream()
+                        .map(suite -> suite.with(
+                                suite.label().map(label -> label.replaceFirst(", tests$", "")),
+                                suite.exitCode(),
+                                suite.account().map(own -> own.withPlaces(kept, code -> code))))
+                        .toList());
+    }
+
+    private static Set<MethodKey> changedIn(ReportDocument report) {
+        return new Account(report)
+                .changedMethods().stream().map(ChangedCode::key).collect(Collectors.toSet());
+    }
+
+    private static void requireSameComparison(ShardResult one, ShardResult other) throws DocumentException {
+        String both = one.id() + " and " + other.id();
+        ShardResult.Request first = one.request();
+        ShardResult.Request second = other.request();
+        if (!first.commit().equals(second.commit()) || !first.base().equals(second.base())) {
+            throw new DocumentException(both + " compared different commits: " + range(first) + ", and " + range(second)
+                    + ". Run every shard on the same commit, with the same base");
+        }
+        if (one.id().count() != other.id().count() || !first.options().equals(second.options())) {
+            throw new DocumentException(both + " ran with different options."
+                    + " Give every shard the same number of shards, limits and build arguments");
+        }
+    }
+
+    private static String range(ShardResult.Request request) {
+        return (request.base() + ".." + request.commit()).replaceAll("(\\p{XDigit}{8})\\p{XDigit}+", "$1");
+    }
+
+    private static void requireAll(List<Shard> given) throws DocumentException {
+        int count = given.get(0).count();
+        List<String> missing = IntStream.rangeClosed(1, count)
+                .mapToObj(number -> new Shard(number, count))
+                .filter(shard -> !given.contains(shard))
+                .limit(MAX_NAMED)
+                .map(Shard::toString)
+                .toList();
+        if (!missing.isEmpty()) {
+            throw new DocumentException(
+                    String.join(", ", missing) + (missing.size() == 1 ? " is" : " are")
+                            + " missing, so there is no verdict. Check that every job has finished, and merge all their results");
+        }
+    }
+}

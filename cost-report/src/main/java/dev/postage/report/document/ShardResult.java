@@ -1,0 +1,73 @@
+package dev.postage.report.document;
+
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a shard's report needs in order to be merged with the others.
+ *
+ * @param beforeAccepting its report before any cost was accepted; empty if no commit message accepts one
+ * @param unmatchedLimits the user's limits that apply to nothing in this shard
+ * @param uncheckedModules as in {@link Checked}, which a shard without counted tests does not have
+ */
+public record ShardResult(
+        Shard id,
+        Request request,
+        Optional<ReportDocument> beforeAccepting,
+        List<Method> methods,
+        List<String> unmatchedLimits,
+        List<String> uncheckedModules) {
+    /**
+     * What all shards of a comparison have in common.
+     *
+     * @param base the hash of the earlier commit
+     * @param commit the hash of the later one, and a digest of any uncommitted changes
+     * @param options a digest of the options that choose tests and limits
+     * @param acceptLines by the abbreviated hash of their commit, the newest first
+     */
+    public record Request(
+            String base,
+            String commit,
+            String options,
+            boolean strict,
+            boolean requireChecked,
+            Map<String, String> acceptLines) {}
+
+    /** A changed method under its stable name, with the sums that its row was computed from. */
+    public record Method(MethodKey key, ChangedMethod row, List<Sum> sums) {}
+
+    /**
+     * What a method, or one call in it, costs in a {@link MethodWorkload}.
+     *
+     * @param side the name of one of that workload's maps
+     * @param confirmed whether the method fails there
+     */
+    public record Sum(
+            String workload,
+            String side,
+            boolean confirmed,
+            Optional<SourceSite> site,
+            long instructions,
+            long objects,
+            Map<String, Long> events) {}
+
+    /** Empty unless the report is that of one shard. */
+    public static Optional<ShardResult> in(ReportDocument report) {
+        return report.upgrade().flatMap(Upgrade::shard);
+    }
+
+    /** A copy of a comparison that carries this result. */
+    public ReportDocument addTo(ReportDocument report) {
+        Upgrade it = report.upgrade().orElseThrow();
+        return report.of(new Upgrade(
+                it.jars(),
+                it.notes(),
+                it.changedMethods(),
+                it.benchmarksOverBudget(),
+                it.background(),
+                Optional.of(this)));
+    }
+}

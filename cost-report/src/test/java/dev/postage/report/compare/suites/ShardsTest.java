@@ -1,0 +1,199 @@
+package dev.postage.report.compare.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.postage.report.compare.Shards;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ReportFiles;
+import dev.postage.report.document.Shard;
+import dev.postage.report.verdict.accept.Acceptance;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Merged shards decide as the whole comparison does. Each scripted test gets its own shard, and one stays empty. */
+final class ShardsTest {
+    private static final Pattern RUN = Pattern.compile("(base|now|mixed).*");
+
+    @TempDir
+    Path folder;
+
+    /** The cases of the table with several tests, except those whose tests share a background thread. */
+    static Stream<Arguments> cases() throws IOException {
+        return VerdictTableTest.cases()
+                .filter(each -> each.get()[1].toString().matches("(?!.*thread:).*(base|now)=[^,]*;.*"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void decideAsTheWholeComparisonDoes(String story, Map<String, String> script) throws Exception {
+        assertThat(essentials(merge(shards(script))))
+                .as(story)
+                .isEqualTo(essentials(new ScriptedBuilds(folder, script).compare()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9k, 1k, 0", "1k, 9k, 4"})
+    void aMethodIsCheckedIfTheShardsTogetherComparedMostOfItsWork(String old, String added, int exitCode)
+            throws Exception {
+        String both = "a=10k m0=" + old + "; c=1k m1=50";
+        List<ReportDocument> shards = shards(Map.of(
+                "change", "m0", "options", "require-checked", "base", both, "now", both + "; b=10k m0=" + added));
+
+        assertThat(shards).extracting(ReportDocument::exitCode).containsOnly(0);
+        assertThat(merge(shards).exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void confirmedGrowthOnABackgroundThreadStillFailsBesideABusierShard() throws Exception {
+        String busy = "; b=1k thread:m0x20=9000k";
+        ReportDocument merged = merge(shards(Map.of(
+                "change",
+                "m0+",
+                "base",
+                "a=1k thread:m0x20=2k" + busy,
+                "now",
+                "a=1k thread:m0x20=900k" + busy)));
+
+        assertThat(merged.exitCode()).isEqualTo(3);
+        assertThat(new Account(merged).acceptances())
+                .extracting(Acceptance::cause)
+                .containsExactly("Cart#m0");
+    }
+
+    @Test
+    void nothingButNewTestsDoesNotPass() throws Exception {
+        assertThat(merge(shards(Map.of("change", "m0", "base", "a=1k m0=50", "now", "b=1k m0=50")))
+                        .exitCode())
+                .isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0", "9k, 3"})
+    void aStrictGateLooksForDoublingInAllShardsTogether(String second, int exitCode) throws Exception {
+        Map<String, String> script = Map.of(
+                "change",
+                "m0+",
+                "options",
+                "strict",
+                "base",
+                "a=900k m0=100; b=900k m0=1k",
+                "now",
+                "a=900k m0=300; b=900k m0=" + second);
+
+        assertThat(merge(shards(script)).exitCode()).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"+150%, 3", "+400%, 0"})
+    void oneLineMustAcceptTheGrowthInEveryShard(String ceiling, int exitCode) throws Exception {
+        Map<String, String> script = new HashMap<>(
+                Map.of("change", "m0+", "base", "a=10k m0=5k; b=10k m0=5k", "now", "a=20k m0=15k; b=40k m0=35k"));
+        script.put(
+                "accept",
+                new Account(merge(shards(script))).acceptances().get(0).cause() + " " + ceiling);
+        List<ReportDocument> shards = shards(script);
+
+        assertThat(shards).extracting(ReportDocument::exitCode).containsExactly(0, exitCode, 0);
+        assertThat(essentials(merge(shards))).isEqualTo(essentials(new ScriptedBuilds(folder, script).compare()));
+    }
+
+    @Test
+    void refusesAnythingButEachShardOfOneComparisonOnce() throws Exception {
+        List<ReportDocument> both = withOneTest("commit", "2");
+        ReportDocument first = both.get(0);
+
+        assertThatThrownBy(() -> merge(List.of(first))).hasMessageStartingWith("shard 2/2 is missing");
+        assertThatThrownBy(() -> merge(List.of(first, both.get(1), first))).hasMessageContaining("repeats shard 1/2");
+        assertThatThrownBy(() -> merge(List.of(first, withOneTest("commit", "3").get(1))))
+                .hasMessageContaining("different commits: 1..2, and 1..3");
+        assertThatThrownBy(() ->
+                        merge(List.of(first, withOneTest("options", "strict").get(1))))
+                .hasMessageContaining("different options");
+        assertThatThrownBy(() -> merge(withOneTest("limit", "Nothing:objects<=1")))
+                .hasMessageContaining("matches nothing in any shard");
+        assertThatThrownBy(() -> merge(shards(Map.of("base", "", "now", ""))))
+                .hasMessageStartingWith("no shard has measured anything");
+    }
+
+    @Test
+    void mergesAWholeReportWithThem() throws Exception {
+        List<ReportDocument> all = new ArrayList<>(withOneTest("commit", "2"));
+        all.add(new ScriptedBuilds(folder, Map.of("change", "m0+", "base", "b=10k m0=5k", "now", "b=20k m0=15k"))
+                .compare());
+
+        assertThat(merge(all).exitCode()).isEqualTo(3);
+        assertThatThrownBy(() -> merge(all.subList(1, 3))).hasMessageStartingWith("shard 1/2 is missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0/2", "3/2", "2", "1/0", "-1/2", "1/2/3", "1/99999999999", ""})
+    void rejectsAShardOutOfRange(String text) {
+        assertThat(Shard.parse(text)).isEmpty();
+    }
+
+    private List<ReportDocument> withOneTest(String setting, String value) throws Exception {
+        return shards(Map.of("base", "a=1k m0=50", "now", "a=1k m0=50", setting, value));
+    }
+
+    private List<ReportDocument> shards(Map<String, String> script) throws Exception {
+        List<String> names = ScriptedTest.parseAll(script.get("base") + ";" + script.get("now") + "; none").stream()
+                .map(ScriptedTest::name)
+                .distinct()
+                .toList();
+        List<ReportDocument> reports = new ArrayList<>();
+        for (String name : names) {
+            Map<String, String> own = new HashMap<>(script);
+            own.replaceAll((key, text) -> RUN.matcher(key).matches() ? only(name, text) : text);
+            reports.add(
+                    new ScriptedBuilds(folder, own).compare(Shard.parse((reports.size() + 1) + "/" + names.size())));
+        }
+        return reports;
+    }
+
+    private static String only(String name, String run) {
+        return Stream.of(run.split(" *; *", 0))
+                .filter(test -> test.matches("crash|" + name + "\\b.*"))
+                .findFirst()
+                .orElse("");
+    }
+
+    private ReportDocument merge(List<ReportDocument> reports) throws Exception {
+        List<String> files = new ArrayList<>();
+        for (ReportDocument report : reports) {
+            files.add(Files.writeString(Files.createTempDirectory(folder, "job").resolve("result.json"), report.json())
+                    .toString());
+        }
+        return Shards.merge(new ReportFiles(folder).readLabelled(files));
+    }
+
+    private static List<Object> essentials(ReportDocument report) {
+        Account account = new Account(report);
+        return List.of(
+                report.exitCode(),
+                ChangedMethod.in(report),
+                Set.copyOf(account.uncheckedMethods()),
+                Set.copyOf(account.acceptances()),
+                report.suites().stream()
+                        .flatMap(suite -> Account.of(suite).stream())
+                        .sorted()
+                        .toList());
+    }
+}

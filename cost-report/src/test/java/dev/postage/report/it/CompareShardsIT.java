@@ -1,0 +1,94 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code postage compare --shard} with real builds, and {@code postage merge} of its results. */
+@Tag("ci")
+final class CompareShardsIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void mavenShardsFollowARenamedClassAndGiveOneVerdict() throws Exception {
+        compareInTwoShards(/* maven= */ true);
+    }
+
+    @Test
+    void gradleShardsDoTheSame() throws Exception {
+        compareInTwoShards(/* maven= */ false);
+    }
+
+    /** By their names, {@code CartTest} is in the second of two shards, and the other classes are in the first. */
+    private void compareInTwoShards(boolean maven) throws Exception {
+        ShopProject shop = shop(maven, "TillTest", "CartTest");
+        shop.sh("cd src/test/java; sed s/Cart/Basket/ CartTest.java >BasketTest.java; rm CartTest.java");
+        writeTill(shop, 900);
+
+        assertThat(shard(shop, "1/2").ends(0).out()).contains("only shard 1/2", "1 test: 1 pass");
+        assertThat(shop.postage("merge", "1.json").ends(2).err()).contains("shard 2/2 is missing");
+        shard(shop, "2/2").ends(3);
+
+        assertThat(shop.postage("merge", "2.json", "1.json").ends(3).out().replaceAll("\\s+", " "))
+                .contains(
+                        "Till.add(Till.java:3) has changed",
+                        "BasketTest.adds (shard 2) objects 20.0 900.0",
+                        "1 pass, 1 fail; 1 changed method: 1 checked")
+                .doesNotContain("NOT CHECKED", "only shard");
+    }
+
+    @Test
+    void anEmptyShardPassesAndANewClassKeepsTheCachedBase() throws Exception {
+        ShopProject shop = shop(/* maven= */ true, "CartTest");
+        assertThat(shard(shop, "1/2").ends(0).out()).contains("no tests in this shard");
+        shard(shop, "2/2").ends(0);
+        shop.postage("merge", "1.json", "2.json").ends(0);
+
+        writeTest(shop, "NewTest");
+
+        assertThat(shard(shop, "2/2").ends(0).err()).contains("reusing the counts");
+        assertThat(shop.postage("merge", "1.json", "2.json").ends(2).err()).contains("different commits");
+        shard(shop, "1/2").ends(0);
+        assertThat(shop.postage("merge", "1.json", "2.json").ends(0).out()).contains("1 pass, 1 new");
+    }
+
+    private ShopProject shop(boolean maven, String... tests) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(maven, "");
+        writeTill(shop, 20);
+        for (String test : tests) {
+            writeTest(shop, test);
+        }
+        shop.commit();
+        return shop;
+    }
+
+    private static CommandLineRun shard(ShopProject shop, String shard) throws IOException {
+        return shop.postage(
+                "compare", "main", "--require-checked", "--shard", shard, "--json", shard.charAt(0) + ".json");
+    }
+
+    private static void writeTill(ShopProject shop, int items) throws IOException {
+        shop.write("src/main/java/Till.java", """
+                public class Till {
+                    static Object kept;
+                    static void add() { for (int i = 0; i < %d; i++) kept = new int[4]; }
+                    static void close() { kept = null; }
+                }
+                """.formatted(items));
+    }
+
+    private static void writeTest(ShopProject shop, String name) throws IOException {
+        String method = name.equals("CartTest") ? "add" : "close";
+        shop.write("src/test/java/" + name + ".java", """
+                public class %s {
+                    @org.junit.Test public void %ss() { Till.%s(); }
+                }
+                """.formatted(name, method, method));
+    }
+}
