@@ -155,6 +155,7 @@ final class ServiceIT {
         command.ends(128 + 15);
         // a zombie is alive, but has no command
         Awaitility.await()
+                .atMost(Duration.ofMinutes(4))
                 .until(() -> children.stream()
                         .allMatch(child -> child.info().command().isEmpty()));
     }

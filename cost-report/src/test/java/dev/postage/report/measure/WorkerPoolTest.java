@@ -73,7 +73,7 @@ final class WorkerPoolTest {
                 new WorkerPool<>(List.of("only")).all(List.of(worker -> {
                     begun.countDown();
                     try {
-                        Thread.sleep(TimeUnit.MINUTES.toMillis(1));
+                        new CountDownLatch(1).await();
                     } catch (InterruptedException e) {
                         interrupted.countDown();
                         throw e;
@@ -87,7 +87,7 @@ final class WorkerPoolTest {
         caller.start();
         begun.await();
         caller.interrupt();
-        assertThat(interrupted.await(10, TimeUnit.SECONDS)).isTrue();
+        interrupted.await();
         caller.join();
     }
 

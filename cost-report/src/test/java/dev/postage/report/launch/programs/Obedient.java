@@ -15,8 +15,6 @@ import java.util.TreeSet;
  * With a second argument it writes the requests to a file of that name.
  */
 public final class Obedient {
-    private static final long LATE_MS = 1_500;
-
     private Obedient() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -36,13 +34,18 @@ public final class Obedient {
         }
     }
 
-    private static void serve(String greeting, String file) throws IOException, InterruptedException {
+    private static void serve(String greeting, String file) throws IOException {
         System.out.println("a line that is no answer");
         System.out.println(greeting);
         BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         String order = "";
         while (order != null && !order.equals("stop")) {
+            boolean owesAnswer = order.equals("late");
             order = orders.readLine();
+            if (owesAnswer) {
+                // the next request shows that the caller has stopped waiting
+                System.out.println("ok");
+            }
             note(file, order);
             answer(order == null ? "stop" : order.split(" ", 2)[0]);
         }
@@ -58,16 +61,12 @@ public final class Obedient {
         }
     }
 
-    private static void answer(String order) throws InterruptedException {
+    private static void answer(String order) {
         switch (order) {
             case "die" -> System.exit(9);
             case "refuse" -> System.out.println("failed the queue is taken: choose another name");
             case "stop" -> System.out.println("stopped as asked");
-            case "ignore" -> {}
-            case "late" -> {
-                Thread.sleep(LATE_MS);
-                System.out.println("ok");
-            }
+            case "ignore", "late" -> {}
             default -> System.out.println("ok");
         }
     }
