@@ -72,6 +72,20 @@ final class PeerVerdictTest {
     }
 
     @Test
+    void blockedTimeJoinsTheLimitsThatTheCountsBreak() throws Exception {
+        BuiltIns client = BuiltIns.of(TRIPS, 1);
+        BlockedTimeCheck check = new BlockedTimeCheck(
+                BlockedTimeCheck.of(client.cost(), client.cost(), List.of(), List.of())
+                        .limits(),
+                new BlockedTime(List.of(BlockedTime.ON_PEERS.counts(100)), 1),
+                new BlockedTime(List.of(BlockedTime.ON_PEERS.counts(90_000)), 1),
+                1);
+
+        assertThat(broken(check.applyTo(judged(client, BuiltIns.of(TRIPS, 2)))))
+                .containsExactly(TRIPS, "socket.micros");
+    }
+
+    @Test
     void blockingInsteadOfSleepingIsNoRegression() throws Exception {
         Cost polling = BuiltIns.of(TRIPS, 1).and("waits.micros", 10_000).cost();
 

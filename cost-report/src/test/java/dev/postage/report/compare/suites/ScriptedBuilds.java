@@ -1,13 +1,16 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.compare.Shards;
@@ -23,6 +26,7 @@ import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
@@ -32,6 +36,7 @@ import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.suite.BuildLayout;
+import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.verdict.accept.AcceptLine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,8 +73,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
      * @param script has the {@link ScriptedCode} as {@code change}, and the {@link ScriptedTest}s of the runs {@code
      *     base}, {@code now} and {@code mixed}. Further runs repeat those, unless there is an entry such as {@code now
      *     again}, {@code now narrow} for some classes only, or {@code now plain}. A run may also be {@code crash}.
-     *     {@code jar} names a file on the class path. With {@code outside}, the counts have a total for each method,
-     *     which includes that many instructions outside the tests
+     *     {@code jar} names a file on the class path. With {@code outside}, the counts have a total for each method and
+     *     thread, which includes that many instructions outside the tests. {@code module} renames the module after the
+     *     base, and {@code broken} lists the commits at which a second module does not compile
      */
     ScriptedBuilds(Path scratch, Map<String, String> script) throws IOException {
         this.folder = Files.createTempDirectory(scratch, "builds");
@@ -90,19 +96,20 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     /** The same as one shard, whose script has only its own tests. It may name another {@code commit}. */
     ReportDocument compare(Optional<Shard> shard) throws Exception {
         CountedSuites now = counter(NOW).count(shard.isPresent());
-        SavedSuites before = SavedSuites.of(counter(BASE).count(shard.isPresent()));
-        MovedTests moved = new MovedTests(shard.isPresent() ? before.withModulesOf(now) : before, now);
+        CountedSuites base = counter(BASE).count(shard.isPresent());
+        MovedTests moved = new MovedTests(SavedSuites.of(base), now);
+        SavedSuites before = shard.isPresent() ? moved.followed().withModulesOf(now) : moved.followed();
         runs.clear();
         String options = script.getOrDefault("options", "");
         Set<String> unchanged = testsOf(NOW).stream()
                 .filter(test -> !test.is("edited"))
                 .map(ScriptedTest::sourceFile)
                 .collect(Collectors.toSet());
-        MethodComparison methods = new MethodComparison(moved.followed().code().editsIn(now.classes()));
+        MethodComparison methods = new MethodComparison(before.code().editsIn(now.classes()));
         Findings findings = new Findings(this, List.of());
         new SuiteComparison(
                         "base",
-                        moved.followed(),
+                        before,
                         now,
                         moved,
                         methods.edits(),
@@ -111,6 +118,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         options.contains("strict"))
                 .addTo(findings, counter(BASE), counter(NOW))
                 .forEach(methods::add);
+        SuiteComparisonNotes gaps = new SuiteComparisonNotes("base", before, Optional.of(base), now);
+        findings.notes().addAll(gaps.warnings(shard));
+        findings.background().addAll(gaps.background());
         findings.finish(
                 "tests",
                 new Upgrade(
@@ -134,14 +144,46 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                     request,
                     methods.forMerging(),
                     now.unmatched(Stream.ofNullable(script.get("limit")).toList()),
-                    now.lackingCounts());
+                    Stream.concat(now.lackingCounts().stream(), base.lackingCounts().stream())
+                            .toList());
         }
+        return settle(findings.report());
+    }
+
+    /**
+     * Saves {@code base} as a baseline, and checks {@code now} against that file. The option {@code rerun} adds a
+     * second run. With {@code save}, {@code now} is saved over it, and {@code base again} is checked.
+     */
+    ReportDocument checkAgainstSaved() throws Exception {
+        String options = script.getOrDefault("options", "");
+        Optional<String> name = Optional.of("main");
+        List<String> limits = Stream.ofNullable(script.get("limit")).toList();
+        SuiteGate gate = new SuiteGate(folder, limits, name, name, Optional.of(options.contains("strict")));
+        gate.save(suiteOf(BASE));
+        SuiteCost checked = suiteOf(NOW);
+        if (options.contains("save")) {
+            gate.save(checked);
+            checked = suiteOf(BASE);
+        }
+        Optional<SuiteCost> rerun = options.contains("rerun") ? Optional.of(suiteOf(NOW)) : Optional.empty();
+        return settle(ReportDocument.of(gate.judge(checked, rerun), false));
+    }
+
+    Path savedBaseline() {
+        return folder.resolve("baselines/main.tests");
+    }
+
+    private SuiteCost suiteOf(Commit commit) throws Exception {
+        return counter(commit).count().suites().get("");
+    }
+
+    private ReportDocument settle(ReportDocument report) {
         List<AcceptLine> accepted = Stream.ofNullable(script.get("accept"))
                 .map(line ->
                         AcceptLine.parse("abc1234", "Postage-Accept: " + line).orElseThrow())
                 .toList();
-        return new Account(new AcceptedReport(findings.report(), accepted).accepted())
-                .settled(options.contains("require-checked"));
+        return new Account(new AcceptedReport(report, accepted).accepted())
+                .settled(script.getOrDefault("options", "").contains("require-checked"));
     }
 
     @Override
@@ -163,14 +205,23 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         return new BuildResult(
                 List.of(module),
                 List.of(),
-                tests.stream().flatMap(test -> test.outcomes(module.folder())).toList(),
+                tests.stream()
+                        .filter(test -> !test.is("endpoint"))
+                        .flatMap(test -> test.outcomes(module.folder()))
+                        .toList(),
                 tests.stream().allMatch(test -> test.is("lost"))
                                 || selection.agent().isEmpty()
                         ? Map.of()
-                        : Map.of("", writeCounts(commit, tests)),
-                crashes ? Map.of("", new BuildResult.Failure("the JVM crashed", true)) : Map.of(),
+                        : Map.of(module.name(), writeCounts(commit, tests)),
+                crashes ? Map.of(module.name(), new BuildResult.Failure("the JVM crashed", true)) : failures(commit),
                 new Adjustments(true, false, List.of(), List.of(), false, List.of(), List.of(), List.of()),
                 new BuildLog("", new Secrets(folder)));
+    }
+
+    private Map<String, BuildResult.Failure> failures(Commit commit) {
+        return script.getOrDefault("broken", "").contains(commit.name())
+                ? Map.of("lib", new BuildResult.Failure("no symbol", false))
+                : Map.of();
     }
 
     private String scriptOf(Commit commit, TestSelection selection) {
@@ -216,7 +267,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         List<Path> tests = List.of(root.resolve("target/test-classes"));
         BuildLayout layout = new BuildLayout(List.of(root.resolve("target/classes")), tests, List.of());
         return new BuiltModule(
-                "",
+                commit.equals(BASE) ? "" : script.getOrDefault("module", ""),
                 root,
                 root.resolve("target"),
                 layout,
@@ -237,7 +288,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     }
 
     private List<ScriptedTest> testsOf(Commit commit) {
-        return ScriptedTest.parseAll(script.getOrDefault(commit.name(), ""));
+        return ScriptedTest.parseAll(script.getOrDefault(commit.name(), "")).stream()
+                .filter(test -> !test.is("endpoint"))
+                .toList();
     }
 
     private void compile(Commit commit, Commit withTests) throws IOException {
@@ -255,7 +308,6 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         }
     }
 
-    @SuppressWarnings("deprecation") // the released constructor leaves out what these tests have no use for
     private Path writeCounts(Commit commit, List<ScriptedTest> tests) throws IOException {
         List<ScriptedTest> counted = tests.stream()
                 .filter(test -> !test.is("skipped") && !test.is("lost"))
@@ -271,8 +323,11 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                 List.copyOf(units.keySet()),
                 details,
                 Optional.of(codeOf(commit).resources()),
-                Optional.of(production));
-        Map<MethodName, Long> totals = script.containsKey("outside") ? totals(code) : Map.of();
+                counted.stream().anyMatch(test -> test.is("whole")) ? Optional.empty() : Optional.of(production));
+        List<MethodName> methods = new ArrayList<>();
+        List<ThreadCounts> threads = script.containsKey("outside")
+                ? List.of(thread("main", totals(code), methods), thread("consumer", background(production), methods))
+                : List.of();
         Path counts = Files.createTempDirectory(folder, "counts");
         CountsWriter.write(
                 new RawCounts(
@@ -280,18 +335,29 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                                 Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
                         0,
                         new Coverage(1, 1, 0, 0, List.of(), List.of()),
-                        List.copyOf(totals.keySet()),
+                        methods,
                         List.of(),
-                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads(totals))),
+                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads)),
                         List.of(),
                         List.of(),
                         counted.stream().map(ScriptedTest::counts).toList(),
-                        List.of(),
+                        ScriptedTest.METRICS.stream()
+                                .map(label -> new CountedMetric(label, ""))
+                                .toList(),
                         Optional.empty(),
                         List.of(),
-                        Optional.of(code)),
+                        Optional.of(code),
+                        service(counted)),
                 counts.resolve("1.counts"));
         return counts;
+    }
+
+    private static Optional<ServiceCounts> service(List<ScriptedTest> tests) {
+        List<ServiceCounts.Row> rows =
+                tests.stream().map(ScriptedTest::serviceRow).toList();
+        return tests.stream().anyMatch(test -> test.is("endpoint"))
+                ? Optional.of(new ServiceCounts(0, 1_000, false, 0, rows, List.of()))
+                : Optional.empty();
     }
 
     private ProductionCounts production(Commit commit, List<ScriptedTest> tests, ToIntFunction<CodeCounts.Unit> index) {
@@ -319,11 +385,25 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         return totals;
     }
 
-    private static List<ThreadCounts> threads(Map<MethodName, Long> totals) {
-        List<MethodCounts> methods = new ArrayList<>();
-        totals.values().forEach(total -> methods.add(new MethodCounts(methods.size(), total, 0, 0)));
+    private static Map<MethodName, Long> background(ProductionCounts production) {
+        return production.background().stream()
+                .collect(Collectors.toMap(
+                        InclusiveCost::method,
+                        cost -> cost.instructions() + cost.events().get(InclusiveCost.SCAFFOLDING),
+                        Long::sum));
+    }
+
+    /** @param names the methods of the counts file, to which this adds the thread's */
+    private static ThreadCounts thread(String name, Map<MethodName, Long> totals, List<MethodName> names) {
+        names.addAll(totals.keySet().stream()
+                .filter(method -> !names.contains(method))
+                .toList());
+        List<MethodCounts> methods = names.stream()
+                .filter(totals::containsKey)
+                .map(method -> new MethodCounts(names.indexOf(method), totals.get(method), 0, 0))
+                .toList();
         long all = methods.stream().mapToLong(MethodCounts::instructions).sum();
-        return all == 0 ? List.of() : List.of(new ThreadCounts("main", all, 0, 0, 0, methods, List.of()));
+        return new ThreadCounts(name, all, 0, 0, 0, methods, List.of());
     }
 
     private List<CodeCounts.ClassFile> loaded(Commit commit, List<ScriptedTest> tests) throws IOException {

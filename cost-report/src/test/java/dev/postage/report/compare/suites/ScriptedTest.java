@@ -4,20 +4,22 @@ import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CodeCounts.Use;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
 import dev.postage.agent.counts.ProductionCounts;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuildResult.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,19 +31,37 @@ import java.util.stream.Stream;
  * instructions, of which 8,000 are in one call of {@code Cart.m0}, and 7,000 in ten calls of {@code m1}. Further words:
  *
  * <ul>
- *   <li>{@code m0>m1x10=7000}: what {@code m0} spends in direct calls on an unchanged line; {@code >>} on its changed one
- *   <li>{@code own=N}: the instructions of each method itself; {@code json-bind=N} and {@code json-api=N}: those of a jar
+ *   <li>{@code m0>m1x10=7000}: the cost of direct calls on an unchanged line of {@code m0};
+ *       {@code >>} on its changed one
+ *   <li>{@code own=N}: the instructions of each method itself
+ *   <li>{@code json-bind=N} and {@code json-api=N}: those of a jar
  *   <li>{@code objects=N}, {@code bytes=N}: what the test and its last method allocate
  *   <li>{@code once=N}: further one-time work; {@code runs=N}: how often it runs; {@code peak=N}: its costliest run
  *   <li>{@code edited}; {@code recompiled}, with the same source; {@code nested}, in the class {@code A$Inner}
  *   <li>{@code fails}, {@code hangs}, {@code skipped}, {@code retried}, {@code lost}: how it ends
- *   <li>{@code mocks=N}: further instructions in scaffolding
+ *   <li>{@code mocks=N}: further instructions in scaffolding; {@code whole}: its JVM does not keep that apart
  *   <li>{@code incidental=N}, {@code turns=N}, {@code mock.calls=N}: those events of each of its methods and calls
  *   <li>{@code set-up:WORD}, {@code thread:WORD}: the same words for its set-up, and for a thread that it feeds
  *   <li>{@code started:WORD}: the same for a thread that it starts itself
+ *   <li>{@code sql.statements=N}, or another of the {@link #METRICS}: like {@code objects}
+ *   <li>{@code first:WORD}, {@code cheapest:WORD}: what differs in its first run, and in its cheapest later one
+ *   <li>{@code endpoint}: it is the endpoint {@code /a}, and its runs are requests; {@code direct}: on a test's thread
+ *   <li>{@code untotalled}: the cost of its methods with their callees is unknown
+ *   <li>{@code arguments=N}: the digest of its arguments; {@code loop=N}: the instructions of the test method itself
  * </ul>
  */
 record ScriptedTest(String name, Map<String, Long> words) {
+    /** The extra metrics of every counts file. */
+    static final List<String> METRICS = List.of(
+            "sql.statements",
+            "http.calls",
+            "socket.writes",
+            "file.reads",
+            "file.writes",
+            "bytes.processed",
+            "waits",
+            "waits.micros");
+
     private static final Cost NONE = new Cost(0, 0, 0);
     private static final Pattern CALL = Pattern.compile("(m\\d)(?:(>+)([A-Za-w\\d]+))?(?:x(\\d+))?");
 
@@ -121,27 +141,52 @@ record ScriptedTest(String name, Map<String, Long> words) {
     }
 
     PointCounts counts(String method) {
-        long instructions = number(name) + number("mocks");
-        LongFunction<Cost> times =
-                runs -> new Cost(runs * instructions, runs * number("objects"), runs * number("bytes"));
-        Cost first = new Cost(instructions + number("once"), number("objects"), number("bytes"));
-        Cost later = times.apply(Math.min(1, runs() - 1));
+        ScriptedTest first = with("first");
+        Cost later = total(Math.min(1, runs() - 1), 0);
+        MethodName row =
+                is("endpoint") ? new MethodName("", "/" + name, "") : new MethodName(className(), method, "()V");
         long thrown = is("fails") || is("hangs") || is("retried") ? 1 : 0;
         return new PointCounts(
-                className(),
-                new MethodName(className(), method, "()V"),
+                row.className(),
+                row,
                 runs(),
                 thrown,
-                first,
-                times.apply(runs() - 1),
-                later,
+                first.total(1, number("once")),
+                total(runs() - 1, 0),
+                with("cheapest").total(Math.min(1, runs() - 1), 0),
                 is("peak") ? new Cost(number("peak"), 0, 0) : later);
+    }
+
+    private ScriptedTest with(String prefix) {
+        Map<String, Long> all = new LinkedHashMap<>(words);
+        part(prefix).forEach(part -> all.putAll(part.words));
+        return new ScriptedTest(name, all);
+    }
+
+    private Cost total(long runs, long oneTime) {
+        return new Cost(
+                runs * (number(name) + number("mocks")) + oneTime,
+                runs * number("objects"),
+                runs * number("bytes"),
+                MetricCount.nonZero(
+                        METRICS.stream()
+                                .mapToLong(metric -> runs * number(metric))
+                                .toArray(),
+                        0));
+    }
+
+    ServiceCounts.Row serviceRow() {
+        return new ServiceCounts.Row(
+                is("endpoint") ? ServiceCounts.Kind.ENDPOINT : ServiceCounts.Kind.TEST, is("direct"), NONE, NONE);
     }
 
     /** @param index gives each unit of code its number in the counts file */
     CodeCounts.Point details(ScriptedCode code, ToIntFunction<CodeCounts.Unit> index) {
-        List<Use> uses =
-                new ArrayList<>(List.of(new Use(index.applyAsInt(new CodeCounts.Method(counts().method())), 1, 0, 0)));
+        List<Use> uses = new ArrayList<>();
+        if (!is("endpoint")) {
+            int itself = index.applyAsInt(new CodeCounts.Method(counts().method()));
+            uses.add(new Use(itself, words.getOrDefault("loop", 1L), 0, 0));
+        }
         List<InclusiveCost> costs = new ArrayList<>();
         String last = words.keySet().stream().filter(CALL.asMatchPredicate()).reduce("", (one, next) -> next);
         words.forEach((word, instructions) -> {
@@ -164,7 +209,14 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 .findFirst()
                 .map(work -> new CodeCounts.HandedOver(
                         work.counts().first(), NONE, NONE, NONE, work.details(code, index), false));
-        return new CodeCounts.Point(new Cost(number("once"), 0, 0), NONE, uses, 0, "", started, costs);
+        return new CodeCounts.Point(
+                new Cost(number("once"), 0, 0),
+                NONE,
+                uses,
+                (int) number("arguments"),
+                "",
+                started,
+                is("untotalled") ? List.of() : costs);
     }
 
     private InclusiveCost cost(Matcher call, long allocatingRuns) {
@@ -183,14 +235,21 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 runs() * calls,
                 runs() * number(call.group()),
                 allocatingRuns * number("objects"),
-                Map.of(
-                        InclusiveCost.ARRAY_BYTES,
-                        allocatingRuns * number("bytes"),
-                        InclusiveCost.INCIDENTAL,
-                        runs() * number("incidental"),
-                        InclusiveCost.TURNS,
-                        number("turns"),
-                        InclusiveCost.MOCK_CALLS,
-                        number("mock.calls")));
+                events(allocatingRuns));
+    }
+
+    private Map<String, Long> events(long allocatingRuns) {
+        Map<String, Long> events = new HashMap<>(Map.of(
+                InclusiveCost.ARRAY_BYTES, allocatingRuns * number("bytes"),
+                InclusiveCost.INCIDENTAL, runs() * number("incidental"),
+                InclusiveCost.SCAFFOLDING, runs() * number("mocks"),
+                InclusiveCost.TURNS, number("turns"),
+                InclusiveCost.MOCK_CALLS, number("mock.calls")));
+        if (allocatingRuns > 0) {
+            Stream.of("sql.statements", "http.calls")
+                    .forEach(
+                            metric -> events.put(metric, with("first").number(metric) + (runs() - 1) * number(metric)));
+        }
+        return events;
     }
 }

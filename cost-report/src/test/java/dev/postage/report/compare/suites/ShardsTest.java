@@ -35,10 +35,14 @@ final class ShardsTest {
     @TempDir
     Path folder;
 
-    /** The cases of the table with several tests, except those whose tests share a background thread. */
+    /**
+     * The cases of the table with several tests, except those whose tests share a background thread or an endpoint.
+     * A shard that loses all of today's counts lacks a module instead of a test, which has other rules.
+     */
     static Stream<Arguments> cases() throws IOException {
         return VerdictTableTest.cases()
-                .filter(each -> each.get()[1].toString().matches("(?!.*thread:).*(base|now)=[^,]*;.*"));
+                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint|now=a lost).*"))
+                .filter(each -> each.get()[1].toString().matches(".*(base|now)=[^,]*;.*"));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -65,12 +69,7 @@ final class ShardsTest {
     void confirmedGrowthOnABackgroundThreadStillFailsBesideABusierShard() throws Exception {
         String busy = "; b=1k thread:m0x20=9000k";
         ReportDocument merged = merge(shards(Map.of(
-                "change",
-                "m0+",
-                "base",
-                "a=1k thread:m0x20=2k" + busy,
-                "now",
-                "a=1k thread:m0x20=900k" + busy)));
+                "change", "m0+", "base", "a=1k thread:m0x20=2k" + busy, "now", "a=1k thread:m0x20=900k" + busy)));
 
         assertThat(merged.exitCode()).isEqualTo(3);
         assertThat(new Account(merged).acceptances())

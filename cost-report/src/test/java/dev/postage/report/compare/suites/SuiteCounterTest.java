@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.launch.LaunchException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -80,5 +83,48 @@ final class SuiteCounterTest {
         assertThat(SuiteBaseline.parse(SuiteBaseline.format(saved)))
                 .usingRecursiveComparison()
                 .isEqualTo(saved);
+    }
+
+    @Test
+    void findsTheLimitsThatMatchNoTest() throws Exception {
+        assertThat(count("a=1").unmatched(List.of("A.*:objects<=1", "B.*:objects<=1")))
+                .containsExactly("B.*:objects<=1");
+    }
+
+    @Test
+    void refusesARunWhoseTestsLeftNoCounts() {
+        assertThatThrownBy(() -> count("a lost"))
+                .isInstanceOf(LaunchException.class)
+                .hasMessageContaining("count");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a=1 fails, a=1, true", "a skipped, a=1, true", "a=1 fails, a=1 fails, false", "a=1, a=1; c=1, false"})
+    void aSavedRunLacksOnlyTheTestsThatHaveBegunToPass(String saved, String later, boolean lacks) throws Exception {
+        SavedSuites before = SavedSuites.of(count(saved + "; b=1"));
+
+        assertThat(before.lacksTestsOf(count(later + "; b=1").outcomes())).isEqualTo(lacks);
+    }
+
+    @Test
+    void aSavedRunForgetsTheModulesThatAnotherBuildSkips() throws Exception {
+        CountedSuites counted = count("a=1 fails; b=1");
+        BuildResult whole = counted.build();
+        BuildResult skipping = new BuildResult(
+                List.of(), List.of(""), List.of(), Map.of(), Map.of(), whole.adjustments(), whole.log());
+        SavedSuites saved = SavedSuites.of(counted);
+
+        SavedSuites limited = saved.limitedTo(skipping);
+
+        assertThat(saved.limitedTo(whole)).isEqualTo(saved);
+        assertThat(limited.baselines()).isEmpty();
+        assertThat(limited.failing()).isEmpty();
+        assertThat(limited.code().modules()).isEmpty();
+    }
+
+    private CountedSuites count(String tests) throws Exception {
+        return new ScriptedBuilds(folder, Map.of("now", tests))
+                .counter(ScriptedBuilds.NOW)
+                .count();
     }
 }

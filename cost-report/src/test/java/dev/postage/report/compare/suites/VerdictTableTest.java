@@ -6,6 +6,7 @@ import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.verdict.Waiver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,15 +20,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the cases in {@code verdicts.txt}, from the runs of the builds to the report. */
+/** Checks the cases in {@code verdicts.txt} and {@code saved-verdicts.txt}, from the builds to the report. */
 final class VerdictTableTest {
-    private static final Path TABLE = Path.of("src/test/resources/suite/verdicts.txt");
+    private static final Path TABLES = Path.of("src/test/resources/suite");
 
     @TempDir
     Path folder;
 
     static Stream<Arguments> cases() throws IOException {
-        return Stream.of(Files.readString(TABLE)
+        return casesIn("verdicts.txt");
+    }
+
+    static Stream<Arguments> savedBaselines() throws IOException {
+        return casesIn("saved-verdicts.txt");
+    }
+
+    private static Stream<Arguments> casesIn(String table) throws IOException {
+        return Stream.of(Files.readString(TABLES.resolve(table))
                         .replaceAll("(?m)^#.*", "")
                         .strip()
                         .split("\\R{2,}", 0))
@@ -44,13 +53,36 @@ final class VerdictTableTest {
     @MethodSource("cases")
     void decides(String story, Map<String, String> script) throws Exception {
         ScriptedBuilds builds = new ScriptedBuilds(folder, script);
-        ReportDocument report = ReportDocument.read(builds.compare().json());
+
+        assertReport(story, script, builds.compare());
+        if (script.containsKey("then runs")) {
+            assertThat(builds.runs.isEmpty() ? "nothing" : String.join(", ", builds.runs))
+                    .as(story)
+                    .isEqualTo(script.get("then runs"));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("savedBaselines")
+    void decidesWithASavedBaseline(String story, Map<String, String> script) throws Exception {
+        ScriptedBuilds builds = new ScriptedBuilds(folder, script);
+
+        assertReport(story, script, builds.checkAgainstSaved());
+        if (script.containsKey("saves")) {
+            assertThat(builds.savedBaseline()).content().contains(script.get("saves"));
+        }
+    }
+
+    private static void assertReport(String story, Map<String, String> script, ReportDocument result) throws Exception {
+        ReportDocument report = ReportDocument.read(result.json());
         String screen = TerminalReport.render(report, false);
 
         assertThat(verdictOf(report)).as("%s%n%s", story, screen).isEqualTo(script.get("verdict"));
-        if (script.containsKey("then runs")) {
-            assertThat(builds.runs.isEmpty() ? "nothing" : String.join(", ", builds.runs))
-                    .isEqualTo(script.get("then runs"));
+        if (script.containsKey("waiver")) {
+            assertThat(report.suites().get(0).limits())
+                    .as(story)
+                    .map(TestSuite.Check::waiver)
+                    .anyMatch(Waiver.valueOf(script.get("waiver"))::explains);
         }
         if (script.containsKey("says")) {
             assertThat(screen.replaceAll("\\s+", " "))
