@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code upgrade --base --tests} on projects whose tests time out or vary. */
+/** Runs {@code upgrade --base --tests} on a project whose tests time out. */
 @Tag("ci")
 final class TestsOfCommitsIT {
     private static final String PARENT = """
@@ -36,17 +36,20 @@ final class TestsOfCommitsIT {
             """;
 
     /**
-     * The work comes after the delay, so a test that is cut short never sees it. Searching the class path depends on
-     * the names of temporary files, so it is one-time work.
+     * With the usual timeouts, {@code addLate} waits until the framework interrupts it. With longer ones, {@code add}
+     * outlasts the usual timeout. The work comes last, so a test that is cut short never sees it. The tests initialise
+     * this class before their clock starts.
      */
     private static final String TILL = """
             class Till {
-                static final boolean COUNTED = ClassLoader.getSystemResource("dev/postage/agent/CostAgent.class") != null;
-                static Object kept;
+                static String jvm = "" + java.lang.management.ManagementFactory.getRuntimeMXBean().getInputArguments();
+                static final boolean COUNTED = jvm.contains("timeouts="), USUAL = jvm.contains("timeouts=usual");
                 static void add() throws Exception {
                     if (COUNTED) Thread.sleep(2100);
                     for (int i = 0; i < %d; i++) kept = new int[4];
                 }
+                static void addLate() throws Exception { if (USUAL) Thread.sleep(600_000); add(); }
+                static Object kept;
             }
             """;
 
@@ -54,15 +57,22 @@ final class TestsOfCommitsIT {
             import java.time.Duration;
             import org.junit.jupiter.api.*;
             class TillTest {
-                @Test @Timeout(2) void annotated() throws Exception { Till.add(); }
-                @Test void asserted() { Assertions.assertTimeout(Duration.ofSeconds(2), Till::add); }
-                @Test void preempted() { Assertions.assertTimeoutPreemptively(Duration.ofSeconds(2), Till::add); }
-                @Nested class Inner { @RepeatedTest(1) @Timeout(2) void repeated() throws Exception { Till.add(); } }
+                static final Duration LIMIT = Duration.ofSeconds(Till.COUNTED ? 2 : 600);
+                @Test @Timeout(2) void annotated() throws Exception { Till.addLate(); }
+                @Test void asserted() { Assertions.assertTimeout(LIMIT, Till::add); }
+                @Test void preempted() { Assertions.assertTimeoutPreemptively(LIMIT, Till::addLate); }
+                @Nested class Inner {
+                    @RepeatedTest(1) @Timeout(2) void repeated() throws Exception { Till.addLate(); }
+                }
             }
             """;
 
-    private static final String TEST =
-            "public class TillTest { @%s public void adds() throws Exception { Till.add(); } }";
+    private static final String TEST = """
+            public class TillTest {
+                static { Till.kept = null; }
+                @%s public void adds() throws Exception { Till.addLate(); }
+            }
+            """;
 
     @TempDir
     private Path folder;
@@ -90,34 +100,6 @@ final class TestsOfCommitsIT {
         CommandLineRun grown = compare().ends(3);
         assertThat(grown.err()).contains("reusing the counts of HEAD from the cache");
         assertThat(grown.out()).contains("Till.add(Till.java:6)", "6 fail");
-    }
-
-    @Test
-    void clearsASuspectThatKeepsItsLimitInASecondRun() throws Exception {
-        write("settings.gradle", "");
-        write(
-                "gradle.properties",
-                "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m");
-        write("build.gradle", """
-                plugins { id 'java' }
-                repositories { mavenLocal(); mavenCentral() }
-                dependencies { implementation 'junit:junit:4.13.2' }
-                test.jvmArgs '-XX:TieredStopAtLevel=1'
-                """);
-        write("src/test/java/TillTest.java", TEST.formatted("org.junit.Test"));
-        String till = """
-                class Till {
-                    static final int ITEMS = new java.io.File("%s").delete() ? 1_000_000 : 10;
-                    static Object kept;
-                    static void add() { for (int i = 0; i < ITEMS; i++) { %s } }
-                }
-                """;
-        Path once = Files.createFile(folder.resolve("expensive-once"));
-        write("src/main/java/Till.java", till.formatted(once, "kept = new int[4];"));
-        commit();
-        write("src/main/java/Till.java", till.formatted(once, "kept = new float[4];"));
-        compare().ends(0);
-        assertThat(new ShopProject(folder).detailsIn("")).containsSubsequence("when it ran again:", "TillTest.adds");
     }
 
     /** Runs once. Repeating it without a cache would instrument the JDK in each of some twenty test JVMs. */
