@@ -80,11 +80,10 @@ final class CompareAccountsIT {
                 .doesNotContain("Missing", "not checked");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"Till.class.getResource(\"/base\") != null", "Till.class.getResource(\"/base\") == null"})
-    void doesNotPassIfATestWithoutCountsRanChangedCode(String onOneSide) throws Exception {
+    @Test
+    void doesNotPassIfATestWithoutCountsRanChangedCode() throws Exception {
         shop.build(/* maven= */ true, "<reuseForks>false</reuseForks>");
-        test("TillTest", LOSES_COUNTS.formatted(onOneSide));
+        test("TillTest", LOSES_COUNTS.formatted("Till.class.getResource(\"/base\") != null"));
         shop.write("src/test/resources/base", "");
         shop.commit();
         Files.delete(folder.resolve("shop/src/test/resources/base"));

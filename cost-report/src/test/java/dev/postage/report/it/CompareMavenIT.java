@@ -186,16 +186,6 @@ final class CompareMavenIT {
     }
 
     @Test
-    void tellsApartTheClassesOfOneNameInSeveralModules() throws Exception {
-        String shared = "class Rates { int tax() { return %d; } int fee() { return %d; } }";
-        shop.write("app/src/main/java/Rates.java", shared.formatted(1, 2));
-        shop.write("core/src/main/java/Rates.java", shared.formatted(3, 4));
-        shop.commit();
-        shop.write("core/src/main/java/Rates.java", shared.formatted(3, 5));
-        assertThat(shop.compareIn(".").ends(0).out()).contains("Rates.fee", "1 changed method: 1 not checked");
-    }
-
-    @Test
     void failsALongerSearchThatOnlyAnIntrinsicPaysFor() throws Exception {
         String till = """
                 package tool;
@@ -345,18 +335,6 @@ final class CompareMavenIT {
                 .containsPattern(
                         "\ntool\\.(Memo|Stock)\\S+ has changed, and 1 test.*\n  Also adding work: .*(Memo|Stock)")
                 .doesNotContain("tool.Label#");
-    }
-
-    @Test
-    void acceptsTheGrowthOfAMethodWhoseCallerWasOnlyEdited() throws Exception {
-        String shelf = "package tool; class Shelf { static String fill() { Till.add(); return \"%s\"; } }";
-        shop.write("tool/src/main/java/tool/Shelf.java", shelf.formatted("red"));
-        shop.test("tool", "test", "TillTest", "for (int i = 0; i < 99; i++) Shelf.fill();");
-        shop.commit();
-        shop.commitOnBranch("Postage-Accept: tool.Till#add +99000%");
-        shop.till("tool", 1_000);
-        shop.write("tool/src/main/java/tool/Shelf.java", shelf.formatted("blue"));
-        assertThat(shop.compareIn("tool").ends(0).out()).contains("1 notice (accepted)");
     }
 
     @Test

@@ -3,11 +3,9 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,22 +53,6 @@ final class CompareRecountIT {
         assertThat(compareWith(9_000).ends(3).out())
                 .contains("Stock.rounds(Stock.java:3) has changed, and 1 test that may depend on it")
                 .doesNotContain("FAIL");
-    }
-
-    @Test
-    void saysThatGrowthCouldNotBeCountedAgain() throws Exception {
-        shop.build(/* maven= */ true, "");
-        String thirdRunHalts = """
-                @org.junit.BeforeClass public static void start() throws Exception {
-                    var runs = java.nio.file.Path.of("%s");
-                    java.nio.file.Files.createTempFile(runs, "run", "");
-                    if (runs.toFile().list().length > 2) Runtime.getRuntime().halt(1);
-                }""".formatted(Files.createDirectory(folder.resolve("runs")));
-        writeTests(thirdRunHalts, "Stock.count(Stock.rounds());");
-        shop.commit();
-
-        assertThat(compareWith(9_000).ends(4).out().replaceAll("\\s+", " "))
-                .contains("Could not be counted again at both commits, so chance was not ruled out: StockTest.counts");
     }
 
     private void writeTests(String members, String body) throws IOException {

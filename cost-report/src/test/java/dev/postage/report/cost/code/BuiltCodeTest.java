@@ -11,7 +11,7 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-final class NewOverloadTest {
+final class BuiltCodeTest {
     /** Each method is a descriptor and the constant that it returns, as in {@code (I)I 7}. */
     private static Map<String, List<CompiledClass>> till(String... methods) {
         ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
@@ -29,7 +29,7 @@ final class NewOverloadTest {
     }
 
     @Test
-    void isNewUnlessItTakesThePlaceOfAnother() {
+    void anOverloadIsNewUnlessItTakesThePlaceOfAnother() {
         BuiltCode before = BuiltCode.of(till("(I)I 7"));
 
         assertThat(before.editsIn(till("(I)I 7", "(J)I 8")).changes())
@@ -38,5 +38,18 @@ final class NewOverloadTest {
         assertThat(before.editsIn(till("(J)I 8")).changes())
                 .map(CodeChange::kind)
                 .containsExactly(CodeChange.Kind.CHANGED);
+    }
+
+    @Test
+    void tellsApartTheClassesOfOneNameInSeveralModules() {
+        List<CompiledClass> app = till("(I)I 1", "(J)I 2").get("");
+        BuiltCode before =
+                BuiltCode.of(Map.of("app", app, "core", till("(I)I 3", "(J)I 4").get("")));
+
+        assertThat(before.editsIn(Map.of(
+                                "app", app, "core", till("(I)I 3", "(J)I 5").get("")))
+                        .changes())
+                .map(change -> change.key().descriptor())
+                .containsExactly("(J)I");
     }
 }
