@@ -53,6 +53,8 @@
     <jdk>17</jdk>
     <!-- Test JVMs live for seconds, too short for the optimising compiler or for unloading classes to pay off. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m</test.jvm>
+    <!-- Set by the profile coverage. -->
+    <coverage.agent/>
     <!-- JVMs that run a module's tests at the same time. .ci/run runs several modules at once, with one each. -->
     <test.forks>2</test.forks>
     <!-- Runs of one module's tests need folders of their own if they overlap. -->
@@ -265,7 +267,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jvm} @{coverage.agent}</argLine>
             <excludedGroups>${excluded.tags}</excludedGroups>
             <excludes>
               <!-- a process test whose name starts with Test would run twice -->
@@ -564,6 +566,40 @@
                     <touch file="${project.build.directory}/linted" mkdirs="true" verbose="false"/>
                   </target>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Only the JVMs of unit tests get JaCoCo's agent. In a measured JVM, its probes would change the counts. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>coverage-agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>coverage.agent</propertyName>
+                  <includes>
+                    <include>dev.postage.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>coverage-report</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>
