@@ -1,5 +1,6 @@
 package dev.postage.agent;
 
+import dev.postage.agent.boot.PostageAddresses;
 import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
@@ -71,11 +72,13 @@ import dev.postage.agent.startup.IdentityHashCodes;
 import dev.postage.agent.startup.LambdaForms;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
+import java.lang.ref.SoftReference;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import jdk.internal.misc.Unsafe;
 import jdk.internal.misc.VM;
 
 /**
@@ -109,6 +112,7 @@ final class AgentInstaller {
         CountingUnit unit = CountingUnitDetector.of(options);
         PostageThreads.byId = unit == CountingUnit.OUTSIDE_INTRINSICS;
         VmLayout.measure(instrumentation);
+        PostageAddresses.clockOffset = collectorClockOffset();
         if (options.layout(unit) == CounterLayout.BUFFERS) {
             PostageHotSlots.enable();
             if (options.methods().isPresent()) {
@@ -266,6 +270,15 @@ final class AgentInstaller {
         if (System.in.read() < 0) {
             throw new IOException("with hold=on it waits for a byte on standard input, which was closed");
         }
+    }
+
+    /** HotSpot's collectors move objects only in pauses, except for these two. */
+    private static long collectorClockOffset() throws NoSuchFieldException {
+        String flags = String.join(" ", VM.getRuntimeArguments());
+        boolean inPauses = System.getProperty("java.vm.name", "").endsWith("Server VM")
+                && !flags.contains("+UseZGC")
+                && !flags.contains("+UseShenandoahGC");
+        return inPauses ? Unsafe.getUnsafe().staticFieldOffset(SoftReference.class.getDeclaredField("clock")) : 0;
     }
 
     private static boolean setsStackSize() {

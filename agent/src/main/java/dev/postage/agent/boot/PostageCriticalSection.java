@@ -112,7 +112,7 @@ final class PostageCriticalSection {
     }
 
     private boolean matches(Object other) {
-        return other == null ? lock == null : lock != null && lock.is(other);
+        return other == null ? lock == null : lock != null && lock.lock() == other;
     }
 
     /** Stops following the lock, without counting anything more. */

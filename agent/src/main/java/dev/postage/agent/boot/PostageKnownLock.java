@@ -69,8 +69,8 @@ final class PostageKnownLock extends WeakReference<Object> {
         return type != Object.class && type.getSuperclass() != Object.class && isOneOf(names, type.getSuperclass());
     }
 
-    /** Like {@code refersTo}, but runs no instrumented code. */
-    boolean is(Object lock) {
-        return lock == (PostageTypes.referenceGetIsCounted ? UNSAFE.getReference(this, REFERENT) : get());
+    /** Like {@code get}, but runs no instrumented code. */
+    Object lock() {
+        return PostageTypes.referenceGetIsCounted ? UNSAFE.getReference(this, REFERENT) : get();
     }
 }

@@ -1,7 +1,6 @@
 package dev.postage.agent.boot;
 
 import jdk.internal.misc.Unsafe;
-import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Finds out which locks outlive a message, without keeping them alive and without identity hash codes, which would
@@ -27,16 +26,22 @@ final class PostageKnownLocks {
     /** By the hash of their class. Each bucket is filled from its start. */
     private static final PostageKnownLock[][] BUCKETS = new PostageKnownLock[1 << 10][];
 
-    /** By the hash of a place in the code, the lock that was taken there last. It usually saves the search. */
-    private static final PostageKnownLock[] LATEST = new PostageKnownLock[1 << 10];
+    /** By the hash of a place in the code or of an address, the lock that was found there last. It saves a search. */
+    private static final PostageKnownLock[] LATEST = new PostageKnownLock[1 << 13];
+
+    /** Saves the search for an unknown lock. */
+    private static final PostageAddresses FILTER = new PostageAddresses();
+
+    /** For each bucket, the epoch in which its locks were added to the filter. */
+    private static final long[] FILLED_IN = new long[BUCKETS.length];
 
     /** More addresses from one place in one message would evict those of the long-lived locks that others take. */
     private static final int MOST_PER_SITE = 512;
 
-    /** By the same hash, the latest message that noted addresses there, and how many. Races only shift the limit. */
-    private static final long[] NOTED_BY = new long[LATEST.length];
+    /** By place, the latest message that noted addresses there, and how many. Races only shift the limit. */
+    private static final long[] NOTED_BY = new long[1 << 10];
 
-    private static final int[] NOTED = new int[LATEST.length];
+    private static final int[] NOTED = new int[NOTED_BY.length];
 
     private static int entries;
 
@@ -53,43 +58,56 @@ final class PostageKnownLocks {
         // the read mode of a StampedLock passes for another object, with the next hash and address
         int offset = mode == PostageKnownLock.READ_STAMP ? 1 : 0;
         PostageKnownLock known = LATEST[site & LATEST.length - 1];
-        if (known != null && !known.replaced && known.readStamp == (offset != 0) && known.is(lock)) {
+        if (matches(known, lock, offset)) {
             return known;
         }
         int bucket = (PostageTypes.hash(lock) + offset) & BUCKETS.length - 1;
-        known = find(BUCKETS[bucket], lock);
+        long filledIn = FILLED_IN[bucket];
+        UNSAFE.loadFence();
+        long address = PostageAddresses.of(lock, cell);
+        boolean unknown = BUCKETS[bucket] == null || FILTER.surelyLacks(address, filledIn);
+        int place = PostageAddresses.hash(address + offset, 0) & LATEST.length - 1;
+        known = unknown ? null : LATEST[place];
+        if (!unknown && !matches(known, lock, offset)) {
+            fillFilter(bucket, PostageAddresses.epoch());
+            known = LATEST[place] = find(BUCKETS[bucket], lock);
+        }
         if (known != null) {
             LATEST[site & LATEST.length - 1] = known;
-        } else if (wasLockedByAnother(address(lock, cell) + offset, message, site & NOTED.length - 1)) {
+        } else if (wasLockedByAnother(address + offset, message, site & NOTED.length - 1)) {
             add(bucket, lock, mode, message);
         }
         return known;
     }
 
+    private static boolean matches(PostageKnownLock known, Object lock, int offset) {
+        return known != null && !known.replaced && known.readStamp == (offset != 0) && known.lock() == lock;
+    }
+
     private static PostageKnownLock find(PostageKnownLock[] bucket, Object lock) {
-        for (int i = 0; bucket != null && i < bucket.length && bucket[i] != null; i++) {
-            PostageKnownLock known = bucket[i];
-            if (known.is(lock)) {
-                return known;
+        for (int i = 0; i < bucket.length && bucket[i] != null; i++) {
+            if (bucket[i].lock() == lock) {
+                return bucket[i];
             }
         }
         return null;
     }
 
-    private static long address(Object lock, Object[] cell) {
+    private static void fillFilter(int bucket, long epoch) {
+        Thread self = Thread.currentThread();
         try {
-            cell[0] = lock;
-            return firstElementAsNumber(cell);
+            if (FILLED_IN[bucket] != epoch && PostageAddresses.isUsable(epoch) && LOCK.tryAcquire()) {
+                for (int i = 0; i < MOST_PER_CLASS && BUCKETS[bucket][i] != null; i++) {
+                    FILTER.add(BUCKETS[bucket][i].lock());
+                }
+                UNSAFE.fullFence();
+                FILLED_IN[bucket] = epoch;
+            }
         } finally {
-            cell[0] = null;
+            if (LOCK.holder == self) {
+                LOCK.holder = null;
+            }
         }
-    }
-
-    /** Not inlined, so that no compiler sees a reference being read as a number. */
-    @DontInline
-    private static long firstElementAsNumber(Object cell) {
-        long offset = PostageLayout.arrayBase[1];
-        return PostageLayout.arrayShift[1] == 2 ? UNSAFE.getInt(cell, offset) : UNSAFE.getLong(cell, offset);
     }
 
     /** Also notes the address. It needs no lock, because a wrong answer only adds an entry earlier or later. */
@@ -139,12 +157,13 @@ final class PostageKnownLocks {
         PostageKnownLock old = bucket[place];
         if (old == null) {
             added.index = entries++;
-        } else if (old.is(null) || !message.isSoonAfter(old.takenBy)) {
+        } else if (old.lock() == null || !message.isSoonAfter(old.takenBy)) {
             old.replaced = true;
             added.index = old.index;
         } else {
             return;
         }
+        FILTER.add(added.lock());
         // other threads search the bucket without the lock
         UNSAFE.fullFence();
         bucket[place] = added;
@@ -153,7 +172,7 @@ final class PostageKnownLocks {
     private static int leastNeeded(PostageKnownLock[] bucket) {
         int oldest = 0;
         for (int i = 0; i < bucket.length; i++) {
-            if (bucket[i] == null || bucket[i].is(null)) {
+            if (bucket[i] == null || bucket[i].lock() == null) {
                 return i;
             }
             oldest = bucket[i].takenBy < bucket[oldest].takenBy ? i : oldest;

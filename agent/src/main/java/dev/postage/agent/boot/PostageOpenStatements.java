@@ -29,6 +29,10 @@ final class PostageOpenStatements {
     /** Its {@code older} is the first entry. */
     private static final PostageOpenStatement HEAD = new PostageOpenStatement(null, null);
 
+    /** Saves searching a long list for an object that is not in it, such as a statement that is closed twice. */
+    private static final PostageAddresses FILTER = new PostageAddresses();
+
+    private static long filledIn;
     private static int size;
     private static int nextSweep = FIRST_SWEEP;
 
@@ -75,6 +79,7 @@ final class PostageOpenStatements {
     }
 
     private static synchronized void insert(PostageOpenStatement entry) {
+        FILTER.add(UNSAFE.getReference(entry, REFERENT));
         link(entry);
         if (size >= nextSweep) {
             sweep();
@@ -83,7 +88,7 @@ final class PostageOpenStatements {
 
     private static PostageOpenStatement unlink(Object object, int limit) {
         PostageOpenStatement newer = HEAD;
-        for (int i = 0; i < limit && newer.older != null; i++) {
+        for (int i = 0; i < limit && newer.older != null && (i != RECENT || mayContain(object)); i++) {
             PostageOpenStatement entry = newer.older;
             if (UNSAFE.getReference(entry, REFERENT) == object) {
                 newer.older = entry.older;
@@ -93,6 +98,17 @@ final class PostageOpenStatements {
             newer = entry;
         }
         return null;
+    }
+
+    private static boolean mayContain(Object object) {
+        long epoch = PostageAddresses.epoch();
+        if (filledIn != epoch && PostageAddresses.isUsable(epoch)) {
+            for (PostageOpenStatement entry = HEAD.older; entry != null; entry = entry.older) {
+                FILTER.add(UNSAFE.getReference(entry, REFERENT));
+            }
+            filledIn = epoch;
+        }
+        return !FILTER.surelyLacks(PostageAddresses.of(object, FILTER.cell), filledIn);
     }
 
     private static void link(PostageOpenStatement entry) {

@@ -1,6 +1,7 @@
 package dev.postage.agent.repeats;
 
 import dev.postage.agent.boot.PostageLayout;
+import dev.postage.agent.boot.PostageTypes;
 import java.lang.reflect.Array;
 import java.nio.Buffer;
 import jdk.internal.misc.Unsafe;
@@ -22,6 +23,10 @@ final class StateDigest {
     long steps;
 
     private final Object[] queue = new Object[MOST_OBJECTS];
+
+    /** Chains the objects by the hash of their class. A link is an index plus 1; chains start in the second half. */
+    private final short[] links = new short[2 * MOST_OBJECTS];
+
     private int size;
     private long hash;
 
@@ -40,6 +45,7 @@ final class StateDigest {
             }
         } finally {
             while (size > 0) {
+                links[chainOf(queue[size - 1])] = 0;
                 queue[--size] = null;
             }
         }
@@ -57,18 +63,26 @@ final class StateDigest {
         } else if (object instanceof String) {
             primitives(UNSAFE.getReference(object, STRING_BYTES));
         } else {
-            int index = 0;
-            while (index < size && queue[index] != object) {
-                index++;
+            int chain = chainOf(object);
+            int link = links[chain];
+            while (link > 0 && queue[link - 1] != object) {
+                link = links[link - 1];
             }
+            int index = link > 0 ? link - 1 : size;
             steps += index / 8;
             add(index);
             if (index == MOST_OBJECTS) {
                 omissions++;
             } else if (index == size) {
+                links[size] = links[chain];
                 queue[size++] = object;
+                links[chain] = (short) size;
             }
         }
+    }
+
+    private static int chainOf(Object object) {
+        return MOST_OBJECTS + (PostageTypes.hash(object) & MOST_OBJECTS - 1);
     }
 
     private void contents(Object object) {

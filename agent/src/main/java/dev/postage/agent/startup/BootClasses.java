@@ -66,6 +66,7 @@ public final class BootClasses {
         lazy("PostageContacts"),
         lazy("PostageThreadSeeds"),
         lazy("PostageAdders"),
+        early("PostageAddresses"),
         lazy("PostageIo"),
         lazy("PostageDirectMemory"),
         lazy("PostageAgentOverhead"),

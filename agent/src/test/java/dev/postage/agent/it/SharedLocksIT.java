@@ -3,9 +3,11 @@ package dev.postage.agent.it;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.ItemCount;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.threads.ContendedProgram;
+import dev.postage.agent.threads.MovingLocksProgram;
 import dev.postage.agent.threads.SharedLockProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +19,8 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shared locks and the work under them are those that a program states, and those on which Flight Recorder sees threads block. */
 @Tag("each-jdk")
@@ -70,6 +74,21 @@ class SharedLocksIT {
 
         assertStatedCosts(
                 new ChildRun(jdk, List.of("-XX:-UseCompressedOops"), options, PROGRAM, List.of()).unverified(), STATED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Serial", "Parallel", "G1"})
+    void recognisesLocksThatCollectionsHaveMoved(String collector) throws IOException {
+        String program = MovingLocksProgram.class.getName();
+        Path out = folder.resolve("run.counts");
+        String agent = "-javaagent:%s=out=%s,apart=on,delivery=%s#message".formatted(ChildRun.AGENT, out, program);
+        List<String> command =
+                List.of("-XX:+Use" + collector + "GC", "-Xmn32m", agent, "-cp", ChildRun.programClassPath(), program);
+
+        assertThat(ChildJvm.run(jdk, command, folder).exitCode()).isZero();
+        assertThat(items(new MetricTotals(CountsReader.read(out)), SHARED))
+                .containsEntry(
+                        "MovingLocksProgram.TABLES[]", (MovingLocksProgram.MESSAGES - 2L) * MovingLocksProgram.LOCKS);
     }
 
     @Test
