@@ -1,16 +1,15 @@
 package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.builds.BuildExchange.Fact;
-import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.document.text.PlainText;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -24,16 +23,20 @@ import java.util.regex.Pattern;
  */
 final class BuildWatcher implements AutoCloseable {
     private static final long PERIOD_MS = 500;
+    private static final int READ_PER_POLL = 20;
+    private static final int LISTED_PER_POLL = 200;
     private static final Pattern TEST_CASE = Pattern.compile("<testcase ");
 
     private final Path facts;
     private final Steps steps;
     private final String testingStep;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final Set<Path> reportFolders = new HashSet<>();
-    private final Map<Path, Report> reports = new HashMap<>();
+    private final Set<File> reportFolders = new HashSet<>();
+    private final Map<File, Report> reports = new LinkedHashMap<>();
+    private int read;
+    private int polls;
     private long position;
-    private long outcomes;
+    private long done;
     private String running = "";
     private boolean testing;
     private boolean closed;
@@ -56,16 +59,15 @@ final class BuildWatcher implements AutoCloseable {
     synchronized void poll() {
         try {
             readNewFacts();
-            for (Path folder : reportFolders) {
-                readReports(folder);
+            if (++polls % (1 + reports.size() / LISTED_PER_POLL) == 0) {
+                reportFolders.forEach(this::findReports);
             }
-        } catch (IOException | UncheckedIOException e) {
+            readReports();
+        } catch (IOException e) {
             // the build is moving its files, so the next poll catches up
             return;
         }
         if (testing && !closed) {
-            long done = outcomes
-                    + reports.values().stream().mapToLong(Report::tests).sum();
             steps.step(testingStep);
             steps.detail(PlainText.counted(done, "test") + " done" + (running.isEmpty() ? "" : ", " + running));
         } else if (!closed) {
@@ -91,24 +93,31 @@ final class BuildWatcher implements AutoCloseable {
     private void add(Fact fact) {
         testing |= fact.key().equals("testing") || fact.key().equals("reports");
         if (fact.key().equals("reports")) {
-            reportFolders.add(Path.of(fact.value()));
+            reportFolders.add(new File(fact.value()));
         } else if (fact.key().equals("outcome")) {
-            outcomes++;
+            done++;
         } else if (fact.key().equals("running")) {
             running = "in " + fact.value();
         }
     }
 
-    private void readReports(Path folder) throws IOException {
-        for (Path file : FileTree.files(folder, "TEST-*.xml")) {
-            long bytes = Files.size(file);
-            // TestNG writes reports of its own to a folder below
-            if (folder.equals(file.getParent())
-                    && reports.getOrDefault(file, new Report(0, 0)).bytes() != bytes) {
-                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-                reports.put(
-                        file,
-                        new Report(bytes, TEST_CASE.matcher(text).results().count()));
+    private void findReports(File folder) {
+        File[] files = folder.listFiles((parent, name) -> name.startsWith("TEST-") && name.endsWith(".xml"));
+        for (File file : files == null ? new File[0] : files) {
+            reports.putIfAbsent(file, new Report(0, 0));
+        }
+    }
+
+    /** Looks only at the next few, and again at the latest, which may have been half written. */
+    private void readReports() throws IOException {
+        int first = Math.max(0, read - READ_PER_POLL);
+        read = Math.min(read + READ_PER_POLL, reports.size());
+        for (File file : reports.keySet().stream().limit(read).skip(first).toList()) {
+            long bytes = file.length();
+            if (bytes > reports.get(file).bytes()) {
+                String text = Files.readString(file.toPath(), StandardCharsets.ISO_8859_1);
+                long tests = TEST_CASE.matcher(text).results().count();
+                done += tests - reports.put(file, new Report(bytes, tests)).tests();
             }
         }
     }

@@ -71,7 +71,7 @@ public final class ChildProcess implements AutoCloseable {
         long startNs = System.nanoTime();
         boolean exited = process.waitFor(POLL_MS, TimeUnit.MILLISECONDS);
         while (!exited && System.nanoTime() - startNs < limit.toNanos()) {
-            tree.findDescendants();
+            tree.poll();
             exited = process.waitFor(POLL_MS, TimeUnit.MILLISECONDS);
         }
         tree.end();
@@ -84,7 +84,7 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Waits for at most this long, and returns whether the process has exited. */
     public boolean exitsWithin(Duration wait) throws InterruptedException {
-        tree.findDescendants();
+        tree.poll();
         return tree.process().waitFor(wait.toMillis(), TimeUnit.MILLISECONDS);
     }
 

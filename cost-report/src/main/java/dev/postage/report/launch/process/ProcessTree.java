@@ -1,5 +1,6 @@
 package dev.postage.report.launch.process;
 
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,6 +23,7 @@ final class ProcessTree {
     private final Process process;
     private final ProcessHandle root;
     private final Set<ProcessHandle> descendants = new LinkedHashSet<>();
+    private Set<String> listed = Set.of();
     private boolean watched;
 
     /**
@@ -56,12 +58,35 @@ final class ProcessTree {
         return process;
     }
 
+    /**
+     * Finds the descendants, and returns true, unless the names in Linux's {@code /proc} show that none has started or
+     * ended. The JDK's search reads about every process on the machine, which is too slow for several times a second.
+     */
+    synchronized boolean poll() {
+        Set<String> before = listed;
+        String[] names = new File("/proc").list();
+        listed = names == null ? Set.of() : new LinkedHashSet<>(List.of(names));
+        boolean changed = before.isEmpty()
+                || all().stream().anyMatch(seen -> !listed.contains(Long.toString(seen.pid())))
+                || listed.stream()
+                        .filter(name -> !before.contains(name) && name.matches("[0-9]+"))
+                        .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).flatMap(ProcessHandle::parent).stream())
+                        .anyMatch(all()::contains);
+        if (changed) {
+            findDescendants();
+        }
+        return changed;
+    }
+
     /** Adds the descendants that have started since the last call. */
     synchronized void findDescendants() {
-        Descendants.of(root).forEach(descendants::add);
-        for (ProcessHandle seen : List.copyOf(descendants)) {
-            Descendants.of(seen).forEach(descendants::add);
+        Set<ProcessHandle> found = new LinkedHashSet<>();
+        for (ProcessHandle seen : all()) {
+            if (!found.contains(seen) && seen.isAlive()) {
+                seen.descendants().forEach(found::add);
+            }
         }
+        descendants.addAll(found);
         descendants.removeIf(seen -> !seen.isAlive());
         watch();
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 public final class ToolProcess implements AutoCloseable {
 
     private static final long POLL_MS = 200;
+    private static final long MOST_SKIPPED_POLLS = 9;
 
     /** How often to wait for the rest of the output. A single long wait could pass while this JVM is suspended. */
     private static final int DRAIN_POLLS = 10;
@@ -40,8 +41,13 @@ public final class ToolProcess implements AutoCloseable {
         Thread reader = new Thread(reading, "tool output");
         reader.setDaemon(true);
         reader.start();
-        while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
-            tree.findDescendants();
+        // among thousands of processes, skip a poll for each millisecond that both of the last two took
+        for (long tookMs = 0, skipped = 0; !process.waitFor(POLL_MS * (1 + skipped), TimeUnit.MILLISECONDS); ) {
+            long limit = Math.min(tookMs, MOST_SKIPPED_POLLS);
+            long startNs = System.nanoTime();
+            tree.poll();
+            tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+            skipped = Math.min(tookMs, limit);
         }
         TerminalSignal.await(process.exitValue());
         for (int i = 0; i < DRAIN_POLLS; i++) {

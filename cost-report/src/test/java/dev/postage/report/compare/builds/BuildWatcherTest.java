@@ -45,6 +45,23 @@ class BuildWatcherTest {
     }
 
     @Test
+    void catchesUpWithManyReportsAFewAtATime() throws IOException {
+        for (int i = 0; i < 500; i++) {
+            Files.writeString(folder.resolve("TEST-" + i + ".xml"), "<testcase name='a'/>");
+        }
+
+        try (BuildWatcher watcher = watcher()) {
+            append("facts", "core\treports\t" + folder + "\n", watcher);
+            append("TEST-Late.xml", "<testcase name='a'/>", watcher);
+            for (int i = 0; i < 30; i++) {
+                watcher.poll();
+            }
+        }
+
+        assertThat(details).startsWith("20 tests done").endsWith("501 tests done");
+    }
+
+    @Test
     void namesThePluginAndThenTheTestClass() throws IOException {
         try (BuildWatcher watcher = watcher()) {
             append("facts", "shop\trunning\tmaven-compiler-plugin:compile\n", watcher);
