@@ -112,7 +112,8 @@ final class CommitComparison {
                 request,
                 methods.map(MethodComparison::forMerging).orElse(List.of()),
                 unmatchedLimits,
-                List.copyOf(findings.uncheckedModules()));
+                List.copyOf(findings.uncheckedModules()),
+                suites.map(CountedSuites::lostModules).orElse(List.of()));
     }
 
     /** What the working tree has besides ordinary tests, in the order in which it is measured. */

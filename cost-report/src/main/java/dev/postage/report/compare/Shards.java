@@ -60,14 +60,15 @@ public final class Shards {
                 lines);
     }
 
-    /** The final report of one shard. The last three parameters are those of a {@link ShardResult}. */
+    /** The final report of one shard. The last four parameters are those of a {@link ShardResult}. */
     public static ReportDocument settle(
             ReportDocument found,
             Shard shard,
             ShardResult.Request request,
             List<ShardResult.Method> methods,
             List<String> unmatchedLimits,
-            List<String> uncheckedModules) {
+            List<String> uncheckedModules,
+            List<String> lostModules) {
         ReportDocument report = ShardReports.allowingNewTests(found);
         List<AcceptLine> lines = CommitMessages.of(request.acceptLines()).lines();
         return new ShardResult(
@@ -76,7 +77,8 @@ public final class Shards {
                         lines.isEmpty() ? Optional.empty() : Optional.of(report),
                         methods,
                         unmatchedLimits,
-                        uncheckedModules)
+                        uncheckedModules,
+                        lostModules)
                 .addTo(new AcceptedReport(report, lines).accepted());
     }
 

@@ -3,9 +3,11 @@ package dev.postage.report.document;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Unchecked;
+import dev.postage.report.verdict.account.MissingTests;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -58,7 +60,9 @@ public final class ShardReports {
         requireAll(shards.stream().map(ShardResult::id).toList());
         Map<String, ReportDocument> parts = new LinkedHashMap<>();
         for (int i = 0; i < shards.size(); i++) {
-            parts.put("shard " + (i + 1), shards.get(i).beforeAccepting().orElse(reports.get(i)));
+            parts.put(
+                    "shard " + (i + 1),
+                    withLosses(shards.get(i).beforeAccepting().orElse(reports.get(i)), shards));
         }
         ReportDocument all = new Account(ReportDocument.merged(parts))
                 .lacking(shards.stream()
@@ -83,6 +87,33 @@ public final class ShardReports {
                                 suite.label().map(label -> label.replaceFirst(", tests$", "")),
                                 suite.exitCode(),
                                 suite.account().map(own -> own.withPlaces(kept, code -> code))))
+                        .toList());
+    }
+
+    /** The tests that another shard has lost are missing from this shard's suite of the same module. */
+    private static ReportDocument withLosses(ReportDocument report, List<ShardResult> shards) {
+        boolean changed = !new Account(report).changedMethods().isEmpty();
+        return report.with(
+                report.exitCode(),
+                report.suites().stream()
+                        .map(suite -> {
+                            String label = suite.label().orElse("");
+                            List<String> lost = shards.stream()
+                                    .filter(shard -> shard.lostModules().stream()
+                                            .anyMatch(module -> module.isEmpty()
+                                                    ? label.matches("tests|\\.")
+                                                    : module.equals(label)))
+                                    .map(shard -> label + " in " + shard.id())
+                                    .toList();
+                            return lost.isEmpty()
+                                    ? suite
+                                    : suite.with(
+                                            suite.label(),
+                                            suite.exitCode(),
+                                            suite.account()
+                                                    .map(own -> own.lacking(
+                                                            List.of(), Optional.of(new MissingTests(lost, changed)))));
+                        })
                         .toList());
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param beforeAccepting its report before any cost was accepted; empty if no commit message accepts one
  * @param unmatchedLimits the user's limits that apply to nothing in this shard
  * @param uncheckedModules as in {@link Checked}, which a shard without counted tests does not have
+ * @param lostModules those of them whose tests ran at the later commit, but left no counts
  */
 public record ShardResult(
         Shard id,
@@ -19,7 +20,8 @@ public record ShardResult(
         Optional<ReportDocument> beforeAccepting,
         List<Method> methods,
         List<String> unmatchedLimits,
-        List<String> uncheckedModules) {
+        List<String> uncheckedModules,
+        List<String> lostModules) {
     /**
      * What all shards of a comparison have in common.
      *

@@ -98,6 +98,15 @@ public record CountedSuites(
         return effort;
     }
 
+    /** The modules without counts whose tests passed or broke down, and so may have run any code. */
+    public List<String> lostModules() {
+        return troubles.keySet().stream()
+                .filter(module -> build.failures().containsKey(module)
+                        || outcomes.passed().stream()
+                                .anyMatch(test -> test.module().equals(module)))
+                .toList();
+    }
+
     /** The modules that have no counts, or none from one of their test JVMs. */
     public List<String> lackingCounts() {
         return Stream.concat(

@@ -4,6 +4,7 @@ import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.cost.suite.SuiteCost;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -33,12 +34,23 @@ final class ModuleSuites {
                 ModuleCounts.read(module.folders(), build.counts().get(name))
                         .ifPresent(suite -> suites.put(name, suite));
             }
-            if (!suites.containsKey(name)) {
+            if (!suites.containsKey(name) && !ranOnlyRules(module)) {
                 outcomes.whyUncounted(name).ifPresent(why -> troubles.put(name, new Trouble(why, false)));
             }
         } catch (IOException e) {
             troubles.put(name, Trouble.ofCounts(e));
         }
+    }
+
+    /** ArchUnit runs none of the project's code, so there is nothing to count. */
+    private boolean ranOnlyRules(BuiltModule module) throws IOException {
+        List<String> rules = module.folders().classes(true).stream()
+                .filter(type -> new String(type.bytes(), StandardCharsets.UTF_8).contains("/AnalyzeClasses;"))
+                .map(type -> "." + type.name())
+                .toList();
+        return outcomes.ran()
+                .filter(test -> test.module().equals(module.name()))
+                .allMatch(test -> rules.stream().anyMatch(name -> name.endsWith("." + test.className())));
     }
 
     Map<String, SuiteCost> suites() {

@@ -137,6 +137,7 @@ final class AccountNotes {
         return new Account(report)
                 .missingTests().stream()
                         .flatMap(tests -> tests.names().stream())
+                        .distinct()
                         .toList();
     }
 

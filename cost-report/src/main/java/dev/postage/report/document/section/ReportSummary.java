@@ -128,8 +128,9 @@ final class ReportSummary {
             parts.add(PlainText.counted(account.uncheckedModules().size(), "module") + " not checked");
         }
         long missing = account.missingTests().stream()
-                .mapToLong(tests -> tests.names().size())
-                .sum();
+                .flatMap(tests -> tests.names().stream())
+                .distinct()
+                .count();
         if (missing > 0) {
             parts.add(Numbers.whole(missing) + " without counts");
         }

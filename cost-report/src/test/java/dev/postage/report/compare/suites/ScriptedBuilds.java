@@ -145,7 +145,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                     methods.forMerging(),
                     now.unmatched(Stream.ofNullable(script.get("limit")).toList()),
                     Stream.concat(now.lackingCounts().stream(), base.lackingCounts().stream())
-                            .toList());
+                            .toList(),
+                    now.lostModules());
         }
         return settle(findings.report());
     }

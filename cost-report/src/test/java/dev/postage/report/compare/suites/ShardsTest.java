@@ -37,11 +37,10 @@ final class ShardsTest {
 
     /**
      * The cases of the table with several tests, except those whose tests share a background thread or an endpoint.
-     * A shard that loses all of today's counts lacks a module instead of a test, which has other rules.
      */
     static Stream<Arguments> cases() throws IOException {
         return VerdictTableTest.cases()
-                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint|now=a lost).*"))
+                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint).*"))
                 .filter(each -> each.get()[1].toString().matches(".*(base|now)=[^,]*;.*"));
     }
 

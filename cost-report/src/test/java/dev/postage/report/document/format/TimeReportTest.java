@@ -114,7 +114,7 @@ final class TimeReportTest {
 
         assertThat(Printed.verbose(report))
                 .containsPattern("estimated time +300 ns +2.9 µs +\\+2.6 µs +\\+870 %")
-                .containsPattern("estimated time +300 ns +2.9 µs +\\+870 % +time<=\\+25%\\+5ns")
+                .containsPattern("estimated time +300 ns +2.9 µs +\\+870 % +25 % more")
                 .containsPattern("\\+2.6 µs +[0-9,.]+ +[0-9,.]+  bytes copied")
                 .contains("+2.6 µs  com.acme.Orders.handle()", "--metric 'time'");
         assertThat(TestOutput.render(report))
