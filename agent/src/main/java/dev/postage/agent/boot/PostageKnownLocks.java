@@ -13,6 +13,7 @@ import jdk.internal.misc.Unsafe;
 final class PostageKnownLocks {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final PostageLock LOCK = new PostageLock();
+    private static final PostageAddresses FILTER = new PostageAddresses();
     private static final int MOST_PER_CLASS = 256;
 
     /** How many places an address can have. With one, two long-lived locks could evict each other for ever. */
@@ -29,11 +30,11 @@ final class PostageKnownLocks {
     /** By the hash of a place in the code or of an address, the lock that was found there last. It saves a search. */
     private static final PostageKnownLock[] LATEST = new PostageKnownLock[1 << 13];
 
-    /** Saves the search for an unknown lock. */
-    private static final PostageAddresses FILTER = new PostageAddresses();
-
-    /** For each bucket, the epoch in which its locks were added to the filter. */
+    /** For each bucket, the epoch in which its locks were added to the filter, which rules out the others. */
     private static final long[] FILLED_IN = new long[BUCKETS.length];
+
+    /** For each bucket, the message that found it full, plus the epoch, because a collection may make room. */
+    private static final long[] FULL_FOR = new long[BUCKETS.length];
 
     /** More addresses from one place in one message would evict those of the long-lived locks that others take. */
     private static final int MOST_PER_SITE = 512;
@@ -42,7 +43,6 @@ final class PostageKnownLocks {
     private static final long[] NOTED_BY = new long[1 << 10];
 
     private static final int[] NOTED = new int[NOTED_BY.length];
-
     private static int entries;
 
     private PostageKnownLocks() {}
@@ -74,7 +74,8 @@ final class PostageKnownLocks {
         }
         if (known != null) {
             LATEST[site & LATEST.length - 1] = known;
-        } else if (wasLockedByAnother(address + offset, message, site & NOTED.length - 1)) {
+        } else if (wasLockedByAnother(address + offset, message, site & NOTED.length - 1)
+                && FULL_FOR[bucket] != message.number + (PostageAddresses.epoch() << Integer.SIZE)) {
             add(bucket, lock, mode, message);
         }
         return known;
@@ -140,8 +141,8 @@ final class PostageKnownLocks {
             if (BUCKETS[bucket] == null) {
                 BUCKETS[bucket] = new PostageKnownLock[MOST_PER_CLASS];
             }
-            if (find(BUCKETS[bucket], lock) == null) {
-                put(BUCKETS[bucket], added, message);
+            if (find(BUCKETS[bucket], lock) == null && !put(BUCKETS[bucket], added, message)) {
+                FULL_FOR[bucket] = message.number + (PostageAddresses.epoch() << Integer.SIZE);
             }
         } finally {
             if (LOCK.holder == self) {
@@ -151,8 +152,8 @@ final class PostageKnownLocks {
         }
     }
 
-    /** Does nothing if the bucket is full of locks that are in use. */
-    private static void put(PostageKnownLock[] bucket, PostageKnownLock added, PostageMessage message) {
+    /** Returns false if the bucket is full of locks that are in use. */
+    private static boolean put(PostageKnownLock[] bucket, PostageKnownLock added, PostageMessage message) {
         int place = leastNeeded(bucket);
         PostageKnownLock old = bucket[place];
         if (old == null) {
@@ -161,12 +162,13 @@ final class PostageKnownLocks {
             old.replaced = true;
             added.index = old.index;
         } else {
-            return;
+            return false;
         }
         FILTER.add(added.lock());
         // other threads search the bucket without the lock
         UNSAFE.fullFence();
         bucket[place] = added;
+        return true;
     }
 
     private static int leastNeeded(PostageKnownLock[] bucket) {

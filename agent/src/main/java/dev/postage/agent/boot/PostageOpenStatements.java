@@ -71,33 +71,27 @@ final class PostageOpenStatements {
 
     /** Returns the object's entry if it is among the first {@code limit}, and moves it to the front or drops it. */
     private static synchronized PostageOpenStatement use(Object object, int limit, boolean keep) {
-        PostageOpenStatement entry = unlink(object, limit);
-        if (entry != null && keep) {
-            link(entry);
-        }
-        return entry;
-    }
-
-    private static synchronized void insert(PostageOpenStatement entry) {
-        FILTER.add(UNSAFE.getReference(entry, REFERENT));
-        link(entry);
-        if (size >= nextSweep) {
-            sweep();
-        }
-    }
-
-    private static PostageOpenStatement unlink(Object object, int limit) {
         PostageOpenStatement newer = HEAD;
         for (int i = 0; i < limit && newer.older != null && (i != RECENT || mayContain(object)); i++) {
             PostageOpenStatement entry = newer.older;
             if (UNSAFE.getReference(entry, REFERENT) == object) {
                 newer.older = entry.older;
                 size--;
+                if (keep) {
+                    link(entry);
+                }
                 return entry;
             }
             newer = entry;
         }
         return null;
+    }
+
+    private static synchronized void insert(PostageOpenStatement entry) {
+        link(entry);
+        if (size >= nextSweep) {
+            sweep();
+        }
     }
 
     private static boolean mayContain(Object object) {
@@ -112,6 +106,12 @@ final class PostageOpenStatements {
     }
 
     private static void link(PostageOpenStatement entry) {
+        // the filter cannot forget, so it only gets the entry that stops being recent
+        PostageOpenStatement last = HEAD;
+        for (int i = 0; i < RECENT && size >= RECENT && last.older != null; i++) {
+            last = last.older;
+        }
+        FILTER.add(UNSAFE.getReference(last, REFERENT));
         entry.older = HEAD.older;
         HEAD.older = entry;
         size++;

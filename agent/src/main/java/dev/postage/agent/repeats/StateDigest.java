@@ -63,8 +63,7 @@ final class StateDigest {
         } else if (object instanceof String) {
             primitives(UNSAFE.getReference(object, STRING_BYTES));
         } else {
-            int chain = chainOf(object);
-            int link = links[chain];
+            int link = links[chainOf(object)];
             while (link > 0 && queue[link - 1] != object) {
                 link = links[link - 1];
             }
@@ -74,9 +73,9 @@ final class StateDigest {
             if (index == MOST_OBJECTS) {
                 omissions++;
             } else if (index == size) {
-                links[size] = links[chain];
+                links[size] = links[chainOf(object)];
                 queue[size++] = object;
-                links[chain] = (short) size;
+                links[chainOf(object)] = (short) size;
             }
         }
     }

@@ -46,6 +46,21 @@ class PostageAddressesTest {
         assertThat(lacking(added, epoch) + lacking(others, epoch)).isZero();
     }
 
+    @Test
+    void openStatementsAreFoundHoweverOldAndClosedOnesAreNot() throws InstantiationException {
+        var statement = (PostageStatement) Unsafe.getUnsafe().allocateInstance(PostageStatement.class);
+        for (Object open : added) {
+            PostageOpenStatements.add(open, statement);
+            assertThat(PostageOpenStatements.find(new Object())).isNull();
+        }
+
+        assertThat(added).allMatch(open -> PostageOpenStatements.find(open) == statement);
+        System.gc();
+        assertThat(added).allMatch(open -> PostageOpenStatements.find(open) == statement);
+        added.forEach(PostageOpenStatements::remove);
+        assertThat(added).allMatch(closed -> PostageOpenStatements.find(closed) == null);
+    }
+
     private long fill() {
         long epoch;
         do {

@@ -3,6 +3,7 @@ package dev.postage.agent.collect.snapshot;
 import dev.postage.agent.boot.PostageBuffers;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageEndedThreads;
+import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.collect.process.AllocatedBytes;
@@ -98,7 +99,8 @@ public final class EndedThreads {
     private String nameOf(PostageThread state) {
         boolean listed = state.reportedName != null;
         String name = CounterSnapshot.name(state);
-        if (listed || counters < mostCounters || PostageDeliveries.deliveries == 0 || sums.size() >= MOST_NAMES) {
+        boolean inStartup = PostageDeliveries.deliveries == 0 && !PostageMethodCosts.on;
+        if (listed || counters < mostCounters || inStartup || sums.size() >= MOST_NAMES) {
             return name;
         }
         String first = pools.putIfAbsent(withoutNumbers(name), name);

@@ -94,11 +94,10 @@ final class BuildWatcher implements AutoCloseable {
         testing |= fact.key().equals("testing") || fact.key().equals("reports");
         if (fact.key().equals("reports")) {
             reportFolders.add(new File(fact.value()));
-        } else if (fact.key().equals("outcome")) {
-            done++;
         } else if (fact.key().equals("running")) {
             running = "in " + fact.value();
         }
+        done += fact.key().equals("outcome") ? 1 : 0;
     }
 
     private void findReports(File folder) {

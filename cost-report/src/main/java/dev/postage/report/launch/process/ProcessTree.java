@@ -2,7 +2,6 @@ package dev.postage.report.launch.process;
 
 import java.io.File;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A process and its descendants. They are collected while it runs, because the children of a process that has exited
@@ -21,7 +21,6 @@ final class ProcessTree {
     private static final long AFTER_KILL_MS = 2_000;
 
     private final Process process;
-    private final ProcessHandle root;
     private final Set<ProcessHandle> descendants = new LinkedHashSet<>();
     private Set<String> listed = Set.of();
     private boolean watched;
@@ -33,7 +32,6 @@ final class ProcessTree {
      */
     ProcessTree(Process process, boolean watched) {
         this.process = process;
-        this.root = process.toHandle();
         this.watched = watched;
         watch();
     }
@@ -78,8 +76,8 @@ final class ProcessTree {
         return changed;
     }
 
-    /** Adds the descendants that have started since the last call. */
-    synchronized void findDescendants() {
+    /** Adds the descendants that have started since the last call, and returns the whole tree. */
+    synchronized List<ProcessHandle> findDescendants() {
         Set<ProcessHandle> found = new LinkedHashSet<>();
         for (ProcessHandle seen : all()) {
             if (!found.contains(seen) && seen.isAlive()) {
@@ -89,6 +87,7 @@ final class ProcessTree {
         descendants.addAll(found);
         descendants.removeIf(seen -> !seen.isAlive());
         watch();
+        return all();
     }
 
     /** Whether any of the descendants that were found is still running. */
@@ -104,10 +103,7 @@ final class ProcessTree {
 
     /** Sends SIGTERM to all of them, and SIGKILL to those that are left after three seconds. */
     void end() {
-        end(() -> {
-            findDescendants();
-            return all();
-        });
+        end(this::findDescendants);
         release();
     }
 
@@ -129,10 +125,8 @@ final class ProcessTree {
     }
 
     private synchronized List<ProcessHandle> all() {
-        List<ProcessHandle> all = new ArrayList<>();
-        all.add(root);
-        all.addAll(descendants);
-        return all;
+        return Stream.concat(Stream.of(process.toHandle()), descendants.stream())
+                .toList();
     }
 
     private static boolean ended(List<ProcessHandle> processes, long limitMs) {

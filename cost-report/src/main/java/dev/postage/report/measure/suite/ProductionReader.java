@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,10 +43,12 @@ record ProductionReader(
                                 rows.get(point),
                                 counts.points().get(point),
                                 production.points().get(point)));
+        Function<TestCost, String> topClass = row -> row.method().className().split("\\$", 2)[0];
+        Map<String, List<TestCost>> byClass = rows.stream().collect(Collectors.groupingBy(topClass));
         Stream<TestCost> setUps = production.setUps().stream()
                 .filter(setUp -> setUp.details().problem().isEmpty())
                 .map(setUp -> without(row(setUp), setUp.counts(), setUp.scaffolding()))
-                .filter(setUp -> !isSharedByTests(setUp, rows));
+                .filter(setUp -> !isSharedByTests(setUp, byClass.getOrDefault(topClass.apply(setUp), List.of())));
         return Stream.concat(tests, setUps);
     }
 
