@@ -4,7 +4,6 @@ import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.cost.suite.SuiteCost;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -45,7 +44,7 @@ final class ModuleSuites {
     /** ArchUnit runs none of the project's code, so there is nothing to count. */
     private boolean ranOnlyRules(BuiltModule module) throws IOException {
         List<String> rules = module.folders().classes(true).stream()
-                .filter(type -> new String(type.bytes(), StandardCharsets.UTF_8).contains("/AnalyzeClasses;"))
+                .filter(type -> type.mentions("/AnalyzeClasses;"))
                 .map(type -> "." + type.name())
                 .toList();
         return outcomes.ran()

@@ -95,4 +95,9 @@ public final class CompiledClass {
             return this;
         }
     }
+
+    /** Whether one of its names or string constants contains a text. */
+    public boolean mentions(String text) {
+        return new String(bytes(), StandardCharsets.UTF_8).contains(text);
+    }
 }

@@ -3,7 +3,6 @@ package dev.postage.report.cost.code;
 import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,7 +39,7 @@ public record ProjectFiles(
     public Set<String> classesNaming(String resource) {
         String fileName = resource.substring(resource.lastIndexOf('/') + 1);
         return loaded.stream()
-                .filter(type -> new String(type.bytes(), StandardCharsets.UTF_8).contains(fileName))
+                .filter(type -> type.mentions(fileName))
                 .map(CompiledClass::name)
                 .collect(Collectors.toSet());
     }
