@@ -81,10 +81,17 @@ final class CompareGradleIT {
 
     @Test
     void blamesTheResourcesOfAProjectAndOfItsSiblingsJar() throws Exception {
-        String repeat = "var in = Till.class.getResourceAsStream(\"/%s\");"
-                + " for (int i = in == null ? 1 : new java.util.Scanner(in).nextInt(); i > 0; i--) String.valueOf(i);";
-        shop.test("app", "test", "TillTest", repeat.formatted("core.txt"));
-        shop.test("tool", "test", "TillTest", repeat.formatted("tool.txt"));
+        String reader = """
+                package %s;
+                class Rounds { static void run(String name) {
+                    var in = Rounds.class.getResourceAsStream(name);
+                    for (int i = in == null ? 1 : new java.util.Scanner(in).nextInt(); i > 0; i--) String.valueOf(i);
+                } }""";
+        for (String module : List.of("app", "tool")) {
+            shop.write(module + "/src/main/java/" + module + "/Rounds.java", reader.formatted(module));
+        }
+        shop.test("app", "test", "TillTest", "Rounds.run(\"/core.txt\");");
+        shop.test("tool", "test", "TillTest", "Rounds.run(\"/tool.txt\");");
         shop.write("core/src/main/resources/core.txt", "1");
         shop.commit();
         for (String file : List.of(
