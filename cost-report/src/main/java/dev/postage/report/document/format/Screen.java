@@ -141,7 +141,9 @@ record Screen(int rows, int parts, Detail detail) {
     /** The sections to show. The main table goes before the lists of a failure become very short. */
     List<Section> sections(List<Section> all) {
         return all.stream()
-                .flatMap(section -> rows > 2 || section.prominence() != Prominence.LEAD
+                .flatMap(section -> rows > 2
+                                || section.prominence() != Prominence.LEAD
+                                || section.content().stream().anyMatch(Screen::listsLines)
                         ? Stream.of(section)
                         : changedMethods(section))
                 .toList();
@@ -176,11 +178,20 @@ record Screen(int rows, int parts, Detail detail) {
     private static boolean isSupportingList(Block block) {
         return block instanceof Block.Labelled list
                 && !list.label().isEmpty()
+                && !listsLines(list)
                 && list.content().stream()
                         .noneMatch(part ->
                                 (part instanceof Table table && table.noun().equals(Content.BROKEN_LIMIT))
                                         || (part instanceof Block.Items items
                                                 && items.noun().equals(Content.NOTE)));
+    }
+
+    /** The expensive lines are what the user asked for, so everything else makes room for them. */
+    static boolean listsLines(Block block) {
+        return block instanceof Block.Labelled list
+                && list.content().stream()
+                        .anyMatch(part ->
+                                part instanceof Table table && table.noun().equals(Content.SOURCE_LINE));
     }
 
     /** How many of so many entries to show. The last one takes no more room than saying that it is missing. */

@@ -130,18 +130,22 @@ public final class TerminalReport {
                         .write(decisions)
                         .write(ending(page, isOnlyAnError(report) ? List.of() : List.of(hint)))
                         .text();
+        // a list of lines gets the largest screen, as many failures do
+        boolean listsLines =
+                sections.stream().flatMap(section -> section.content().stream()).anyMatch(Screen::listsLines);
         long failures = ReportSections.failures(report);
+        long parts = listsLines ? Screen.MOST_LINES : failures;
         // the comparison of ordinary tests is read on every commit, so it gets the least room
         boolean onlyTests =
                 ReportSections.comparesCommits(report) && report.measured().isEmpty();
         if ((failures > 0 || onlyTests || (report.hasOnlySuites() && ReportSections.hasNotices(report)))
                 && report.timings().isEmpty()) {
-            return Screen.fit(onlyTests ? 1 : failures, body, ending);
+            return Screen.fit(onlyTests ? 1 : parts, body, ending);
         }
         List<Section> withoutLines = decisions.subList(verbosity.lines() > 0 ? 1 : 0, decisions.size());
         return whole.apply(Screen.LARGEST, withoutLines).lines().count() <= Screen.MOST_LINES
                 ? whole.apply(Screen.LARGEST, decisions)
-                : failures > 0 ? Screen.fit(failures, body, ending) : Screen.fitPassing(body, ending);
+                : parts > 0 ? Screen.fit(parts, body, ending) : Screen.fitPassing(body, ending);
     }
 
     private static boolean isOnlyAnError(ReportDocument report) {
