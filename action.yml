@@ -154,9 +154,9 @@ runs:
       if: always() && steps.measure.outputs.results != ''
       uses: actions/upload-artifact@v7
       with:
-        name: ${{ inputs.name }}${{ steps.measure.outputs.artifact-suffix }}
+        name: ${{ inputs.name }}${{ steps.measure.outputs.artifact-suffix }}${{ inputs.shard != '' && format('-{0}', steps.job.outputs.id) || '' }}
         path: ${{ steps.measure.outputs.results }}
-        # a shard that runs again replaces its result
+        # a shard that runs again replaces its own result, but never that of another job
         overwrite: ${{ inputs.shard != '' }}
     # only one job of a workflow run can upload an artifact with a given name
     - name: Keep the report under the job's name

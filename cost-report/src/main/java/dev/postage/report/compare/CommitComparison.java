@@ -111,9 +111,12 @@ final class CommitComparison {
                 options.shard().orElseThrow(),
                 request,
                 methods.map(MethodComparison::forMerging).orElse(List.of()),
-                unmatchedLimits,
-                List.copyOf(findings.uncheckedModules()),
-                suites.map(CountedSuites::lostModules).orElse(List.of()));
+                new ShardResult.Gaps(
+                        unmatchedLimits,
+                        List.copyOf(findings.uncheckedModules()),
+                        suites.map(counted -> List.copyOf(counted.troubles().keySet()))
+                                .orElse(List.of()),
+                        suites.map(CountedSuites::failingModules).orElse(List.of())));
     }
 
     /** What the working tree has besides ordinary tests, in the order in which it is measured. */

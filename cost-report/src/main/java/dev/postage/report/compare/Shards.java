@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
  */
 public final class Shards {
     /** The build arguments that may choose tests. The others may be secret, or differ from job to job. */
-    private static final Pattern SELECTION =
-            Pattern.compile("[^=/\\\\]*|(-D(it\\.)?test|-D(g|excludedG)roups|--tests)=.*");
+    private static final Pattern SELECTION = Pattern.compile(
+            "(-P|-D)?[^-=/\\\\][^=\\\\]*" + "|(?i:-D[\\w.]*(test|groups|skip\\w*|cludes|tags)|--tests|--projects)=.*");
 
     private Shards() {}
 
@@ -60,25 +60,16 @@ public final class Shards {
                 lines);
     }
 
-    /** The final report of one shard. The last four parameters are those of a {@link ShardResult}. */
+    /** The final report of one shard. */
     public static ReportDocument settle(
             ReportDocument found,
             Shard shard,
             ShardResult.Request request,
             List<ShardResult.Method> methods,
-            List<String> unmatchedLimits,
-            List<String> uncheckedModules,
-            List<String> lostModules) {
+            ShardResult.Gaps gaps) {
         ReportDocument report = ShardReports.allowingNewTests(found);
         List<AcceptLine> lines = CommitMessages.of(request.acceptLines()).lines();
-        return new ShardResult(
-                        shard,
-                        request,
-                        lines.isEmpty() ? Optional.empty() : Optional.of(report),
-                        methods,
-                        unmatchedLimits,
-                        uncheckedModules,
-                        lostModules)
+        return new ShardResult(shard, request, lines.isEmpty() ? Optional.empty() : Optional.of(report), methods, gaps)
                 .addTo(new AcceptedReport(report, lines).accepted());
     }
 
@@ -110,15 +101,16 @@ public final class Shards {
         List<ShardResult> shards = reports.stream()
                 .flatMap(report -> ShardResult.in(report).stream())
                 .toList();
-        for (String limit : shards.get(0).unmatchedLimits()) {
+        for (String limit : shards.get(0).gaps().unmatchedLimits()) {
             if (joined.failed().isEmpty()
-                    && shards.stream().allMatch(shard -> shard.unmatchedLimits().contains(limit))) {
+                    && shards.stream()
+                            .allMatch(shard -> shard.gaps().unmatchedLimits().contains(limit))) {
                 throw new LimitException(
                         limit, "matches nothing in any shard. Use a pattern for package.Class.method or an endpoint");
             }
         }
         ShardResult.Request request = shards.get(0).request();
-        Upgrade all = joined.upgrade().orElseThrow();
+        Upgrade all = joined.upgrade().orElse(new Upgrade(List.of(), List.of()));
         ReportDocument report = MeasuredPlaces.applyTo(joined.of(new Upgrade(
                 all.jars(),
                 all.notes(),

@@ -1,5 +1,7 @@
 package dev.postage.report.compare;
 
+import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.builds.CommitOptions.Subject;
@@ -45,11 +47,25 @@ record TestComparison(
             checkout.limitToShard(options.shard().get(), base, now);
         }
         CountedSuites reached = count(now);
-        if (!reached.suites().isEmpty() || reached.build().unreached().isEmpty()) {
+        if (!reached.suites().isEmpty()
+                || reached.build().unreached().isEmpty()
+                || hasTestsInOtherShards(reached.build())) {
             return reached;
         }
         checkout.includeAll();
         return count(now);
+    }
+
+    private boolean hasTestsInOtherShards(BuildResult build) throws IOException {
+        for (BuiltModule module : build.modules()) {
+            if (options.shard().isPresent()
+                    && !build.unreached().contains(module.name())
+                    && module.folders().classes(true).stream()
+                            .anyMatch(type -> type.name().matches(".*(Tests?|Spec)"))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -61,9 +77,7 @@ record TestComparison(
     MethodComparison compare(CountedSuites suites, Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
         // once it is committed or merged, the working tree is the base of the next comparison
-        if (!checkout.followsRenames()) {
-            save(now, suites);
-        }
+        save(now, suites);
         Optional<SavedSuites> cached = cachedBase(suites);
         Optional<CountedSuites> counted = cached.isPresent() ? Optional.empty() : Optional.of(count(base));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());

@@ -64,11 +64,7 @@ public final class ShardReports {
                     "shard " + (i + 1),
                     withLosses(shards.get(i).beforeAccepting().orElse(reports.get(i)), shards));
         }
-        ReportDocument all = new Account(ReportDocument.merged(parts))
-                .lacking(shards.stream()
-                        .flatMap(shard -> shard.uncheckedModules().stream())
-                        .distinct()
-                        .toList());
+        ReportDocument all = withUncheckedModules(ReportDocument.merged(parts), reports, shards);
         if (all.suites().isEmpty() && all.scenarios().isEmpty()) {
             throw new DocumentException("no shard has measured anything. If the tests need a profile, goal or task,"
                     + " give it to each shard after '--'");
@@ -90,6 +86,23 @@ public final class ShardReports {
                         .toList());
     }
 
+    private static ReportDocument withUncheckedModules(
+            ReportDocument all, List<ReportDocument> reports, List<ShardResult> shards) {
+        Stream<String> failing = shards.stream()
+                .flatMap(shard -> shard.gaps().failingModules().stream())
+                .filter(module -> reports.stream()
+                        .flatMap(report -> report.suites().stream())
+                        .noneMatch(suite -> isOf(module, suite)));
+        Stream<String> unchecked = shards.stream().flatMap(shard -> shard.gaps().uncheckedModules().stream());
+        return new Account(all)
+                .lacking(Stream.concat(unchecked, failing).distinct().toList());
+    }
+
+    private static boolean isOf(String module, TestSuite suite) {
+        return (module.isEmpty() ? Set.of("tests", ".") : Set.of(module))
+                .contains(suite.label().orElse(""));
+    }
+
     /** The tests that another shard has lost are missing from this shard's suite of the same module. */
     private static ReportDocument withLosses(ReportDocument report, List<ShardResult> shards) {
         boolean changed = !new Account(report).changedMethods().isEmpty();
@@ -99,10 +112,8 @@ public final class ShardReports {
                         .map(suite -> {
                             String label = suite.label().orElse("");
                             List<String> lost = shards.stream()
-                                    .filter(shard -> shard.lostModules().stream()
-                                            .anyMatch(module -> module.isEmpty()
-                                                    ? label.matches("tests|\\.")
-                                                    : module.equals(label)))
+                                    .filter(shard ->
+                                            shard.gaps().lostModules().stream().anyMatch(module -> isOf(module, suite)))
                                     .map(shard -> label + " in " + shard.id())
                                     .toList();
                             return lost.isEmpty()
@@ -130,7 +141,9 @@ public final class ShardReports {
             throw new DocumentException(both + " compared different commits: " + range(first) + ", and " + range(second)
                     + ". Run every shard on the same commit, with the same base");
         }
-        if (one.id().count() != other.id().count() || !first.options().equals(second.options())) {
+        if (one.id().count() != other.id().count()
+                || other.id().number() > one.id().count()
+                || !first.options().equals(second.options())) {
             throw new DocumentException(both + " ran with different options."
                     + " Give every shard the same number of shards, limits and build arguments");
         }

@@ -10,18 +10,23 @@ import java.util.Optional;
  * What a shard's report needs in order to be merged with the others.
  *
  * @param beforeAccepting its report before any cost was accepted; empty if no commit message accepts one
- * @param unmatchedLimits the user's limits that apply to nothing in this shard
- * @param uncheckedModules as in {@link Checked}, which a shard without counted tests does not have
- * @param lostModules those of them whose tests ran at the later commit, but left no counts
  */
 public record ShardResult(
-        Shard id,
-        Request request,
-        Optional<ReportDocument> beforeAccepting,
-        List<Method> methods,
-        List<String> unmatchedLimits,
-        List<String> uncheckedModules,
-        List<String> lostModules) {
+        Shard id, Request request, Optional<ReportDocument> beforeAccepting, List<Method> methods, Gaps gaps) {
+    /**
+     * What a shard lacks. Only the other shards can tell whether that matters.
+     *
+     * @param unmatchedLimits the user's limits that apply to nothing in it
+     * @param uncheckedModules as in {@link Checked}, which a shard without counted tests does not have
+     * @param lostModules those of them whose tests ran at the later commit, but left no counts
+     * @param failingModules the modules in which all its tests fail
+     */
+    public record Gaps(
+            List<String> unmatchedLimits,
+            List<String> uncheckedModules,
+            List<String> lostModules,
+            List<String> failingModules) {}
+
     /**
      * What all shards of a comparison have in common.
      *

@@ -27,7 +27,8 @@ final class StoredBaselinesIT {
 
         assertThat(check(source).ends(0).out()).contains("4 scenarios", "predicted at size 1,000", "(2 limits and");
         assertThat(check(source.replace("j < 2", "j < items")).ends(3).out())
-                .contains("Quadratic instead of linear", "postage.yaml:11", "service GET /orders").containsPattern("objects .* 2 (% )?more")
+                .contains("Quadratic instead of linear", "postage.yaml:11", "service GET /orders")
+                .containsPattern("objects .* 2 (% )?more")
                 .contains("Shop.order(Shop.java:11) makes other lines run more often", "2 fail");
     }
 

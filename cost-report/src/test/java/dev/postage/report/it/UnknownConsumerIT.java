@@ -109,7 +109,9 @@ final class UnknownConsumerIT {
 
         write(WASTE, POLLS);
 
-        assertThat(count("--baseline", "main").ends(3).out()).contains(WASTE_LINE).containsPattern("objects .* (10 %|5) more");
+        assertThat(count("--baseline", "main").ends(3).out())
+                .contains(WASTE_LINE)
+                .containsPattern("objects .* (10 %|5) more");
         assertThat(count("--delivery", "shop.Shop#sip").ends(1).out()).contains("shop.Shop#sip was not called");
     }
 

@@ -105,7 +105,7 @@ public final class Build {
 
     /** A text that changes with the way in which the project is built. It may contain secrets. */
     public String description() {
-        return arguments + (scenarios ? " with scenarios" : "") + (extent.whole() ? " whole" : "") + shard;
+        return arguments + (scenarios ? " with scenarios" : "") + (extent.whole() ? " whole" : "") + shard + renamed;
     }
 
     /**

@@ -37,7 +37,6 @@ public final class Checkout implements Builds {
     private final Set<Commit> mixed = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
     private Optional<Commit> current = Optional.empty();
-    private Map<String, String> renamed = Map.of();
 
     /**
      * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
@@ -59,13 +58,7 @@ public final class Checkout implements Builds {
 
     /** From now on, runs only a shard's tests. A renamed class stays in the shard that has its earlier counts. */
     public void limitToShard(Shard shard, Commit base, Commit now) throws LaunchException, InterruptedException {
-        renamed = repository.renamedClasses(base.hash(), now.hash());
-        build.limitTo(shard, renamed);
-    }
-
-    /** Whether a class may run in another shard than it will when the later commit has become the base. */
-    public boolean followsRenames() {
-        return !renamed.isEmpty();
+        build.limitTo(shard, repository.renamedClasses(base.hash(), now.hash()));
     }
 
     /** The names of the files that differ between two commits, without their folders. */

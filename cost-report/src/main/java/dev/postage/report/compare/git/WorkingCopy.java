@@ -142,7 +142,7 @@ public final class WorkingCopy {
                 + (changes.isEmpty() ? "" : " with the uncommitted changes " + Sha256.abbreviated(changes.toString()));
     }
 
-    /** The simple names of the classes that are new because their file was renamed, each with its earlier name. */
+    /** The simple names of the renamed source files outside the main code, each with its earlier name. */
     public Map<String, String> renamedClasses(String from, String to) throws LaunchException, InterruptedException {
         String[] words = store(repository)
                 .git()
@@ -150,11 +150,11 @@ public final class WorkingCopy {
                 .split("\0", 0);
         Map<String, String> renamed = new TreeMap<>();
         for (int i = 2; i < words.length; i += 3) {
-            if (words[i].matches(SOURCE)) {
+            if (words[i].matches(SOURCE) && !words[i].contains("src/main/")) {
                 renamed.put(words[i].replaceFirst(SOURCE, "$1"), words[i - 1].replaceFirst(SOURCE, "$1"));
             }
         }
-        files(from).forEach(file -> renamed.remove(file.replaceFirst(SOURCE, "$1")));
+        renamed.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
         return renamed;
     }
 

@@ -59,7 +59,8 @@ public final class ShardMethods {
         return MethodComparison.ranked(rows.keySet().stream().map(key -> {
             ChangedMethod first = rows.get(key).get(0);
             Map<Integer, Boolean> lines = first.lines().stream()
-                    .collect(Collectors.toMap(ChangedMethod.Line::line, ChangedMethod.Line::changed));
+                    .collect(Collectors.toMap(
+                            ChangedMethod.Line::line, ChangedMethod.Line::changed, Boolean::logicalOr));
             return ChangedMethodBuilder.of(key, rules, strict)
                     .build(first.code(), lines, advice(rows.get(key)), first.source());
         }));

@@ -98,12 +98,12 @@ public record CountedSuites(
         return effort;
     }
 
-    /** The modules without counts whose tests passed or broke down, and so may have run any code. */
-    public List<String> lostModules() {
-        return troubles.keySet().stream()
-                .filter(module -> build.failures().containsKey(module)
-                        || outcomes.passed().stream()
-                                .anyMatch(test -> test.module().equals(module)))
+    /** The modules with failed tests, and no counted ones. */
+    public List<String> failingModules() {
+        return outcomes.failures().keySet().stream()
+                .map(ReportedTest::module)
+                .filter(module -> !suites.containsKey(module))
+                .distinct()
                 .toList();
     }
 

@@ -39,7 +39,7 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
         return count(/* inShard= */ false);
     }
 
-    /** The same. A shard may have got only tests that cannot be counted, which is no error if its build finishes. */
+    /** The same. A shard may have got only tests that cannot be counted, which is no error if a module finishes. */
     public CountedSuites count(boolean inShard) throws LaunchException, IOException, InterruptedException {
         BuildResult first = builds.run(
                 "testing",
@@ -57,7 +57,15 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
         counts.find(Reconciliation::lost).forEach(test -> statuses.putIfAbsent(test, TestStatus.LOST));
         boolean erratic = statuses.size() > failed.size() || !outcomes.retried().isEmpty();
         List<ReportedTest> recounted = repair(first, plain, counts, statuses);
-        if (!inShard || !first.failures().isEmpty()) {
+        if (inShard) {
+            // only tests have failed, and the module's passing ones may be in other shards
+            counts.troubles()
+                    .keySet()
+                    .removeIf(module -> !first.failures().containsKey(module)
+                            && outcomes.passed().stream()
+                                    .noneMatch(test -> test.module().equals(module)));
+        }
+        if (!inShard || first.finished().isEmpty()) {
             requireTests(counts, first);
         }
         List<ReportedTest> spoilt = counts.find(Reconciliation::withFailedAttempts);

@@ -143,10 +143,12 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                     shard.get(),
                     request,
                     methods.forMerging(),
-                    now.unmatched(Stream.ofNullable(script.get("limit")).toList()),
-                    Stream.concat(now.lackingCounts().stream(), base.lackingCounts().stream())
-                            .toList(),
-                    now.lostModules());
+                    new ShardResult.Gaps(
+                            now.unmatched(Stream.ofNullable(script.get("limit")).toList()),
+                            Stream.concat(now.lackingCounts().stream(), base.lackingCounts().stream())
+                                    .toList(),
+                            List.copyOf(now.troubles().keySet()),
+                            now.failingModules()));
         }
         return settle(findings.report());
     }

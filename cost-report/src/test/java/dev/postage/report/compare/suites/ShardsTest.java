@@ -77,6 +77,16 @@ final class ShardsTest {
     }
 
     @Test
+    void aNewFailureCountsInAShardWhoseOtherTestsNeverStart() throws Exception {
+        Map<String, String> script = Map.of("base", "b fails lost", "now", "b fails lost; c fails lost");
+        ReportDocument second = new ScriptedBuilds(folder, script).compare(Shard.parse("2/2"));
+        ReportDocument merged = merge(List.of(withOneTest("commit", "2").get(0), second));
+
+        assertThat(merged.failed()).extracting(ReportDocument.Failure::name).containsExactly("C.runs");
+        assertThat(new Account(merged).uncheckedModules()).isEmpty();
+    }
+
+    @Test
     void nothingButNewTestsDoesNotPass() throws Exception {
         assertThat(merge(shards(Map.of("change", "m0", "base", "a=1k m0=50", "now", "b=1k m0=50")))
                         .exitCode())
