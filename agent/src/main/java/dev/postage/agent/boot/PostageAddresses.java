@@ -11,6 +11,7 @@ import jdk.internal.vm.annotation.DontInline;
  */
 public final class PostageAddresses {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final int BYTE_ARRAY = 8;
 
     /** Of {@code SoftReference.clock}, which each collection sets; 0 if objects can also move at other times. */
     public static long clockOffset;
@@ -37,9 +38,13 @@ public final class PostageAddresses {
 
     /** @param filledIn the usable epoch in which all objects were added, or 0; it must be read before the address */
     boolean surelyLacks(long address, long filledIn) {
-        boolean marked = marks[hash(address, 0)] == (byte) filledIn && marks[hash(address, 1)] == (byte) filledIn;
-        UNSAFE.loadFence();
+        boolean marked = mark(address, 0) == (byte) filledIn && mark(address, 1) == (byte) filledIn;
         return !marked && filledIn != 0 && filledIn == epoch();
+    }
+
+    /** A volatile read, so that the epoch is read after it. {@code loadFence} is counted Java code on newer JDKs. */
+    private byte mark(long address, int which) {
+        return UNSAFE.getByteVolatile(marks, (long) PostageLayout.arrayBase[BYTE_ARRAY] + hash(address, which));
     }
 
     /** One of two hashes with 17 bits. */

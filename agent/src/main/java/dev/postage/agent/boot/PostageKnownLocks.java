@@ -15,6 +15,7 @@ final class PostageKnownLocks {
     private static final PostageLock LOCK = new PostageLock();
     private static final PostageAddresses FILTER = new PostageAddresses();
     private static final int MOST_PER_CLASS = 256;
+    private static final int LONG_ARRAY = 11;
 
     /** How many places an address can have. With one, two long-lived locks could evict each other for ever. */
     private static final int WAYS = 8;
@@ -62,8 +63,7 @@ final class PostageKnownLocks {
             return known;
         }
         int bucket = (PostageTypes.hash(lock) + offset) & BUCKETS.length - 1;
-        long filledIn = FILLED_IN[bucket];
-        UNSAFE.loadFence();
+        long filledIn = UNSAFE.getLongVolatile(FILLED_IN, PostageLayout.arrayBase[LONG_ARRAY] + 8L * bucket);
         long address = PostageAddresses.of(lock, cell);
         boolean unknown = BUCKETS[bucket] == null || FILTER.surelyLacks(address, filledIn);
         int place = PostageAddresses.hash(address + offset, 0) & LATEST.length - 1;

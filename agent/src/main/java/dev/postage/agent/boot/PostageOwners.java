@@ -203,7 +203,7 @@ public final class PostageOwners {
             }
         }
         // mayContain reads the table without its lock
-        Unsafe.getUnsafe().storeFence();
+        Unsafe.getUnsafe().fullFence();
         return larger;
     }
 }

@@ -46,7 +46,9 @@ class JdkNativesTest {
             "sun/rmi/log/ReliableLog$LogFile");
 
     private static final int METHOD_REFERENCE = 10;
+    private static final String UNSAFE = "jdk/internal/misc/Unsafe";
 
+    private final Set<Member> natives = new HashSet<>();
     private final Set<Member> privateNatives = new HashSet<>();
     private final Set<Member> calledFromOutside = new HashSet<>();
     private final Set<String> uncountable = new TreeSet<>();
@@ -69,6 +71,29 @@ class JdkNativesTest {
         assertThat(privateNatives.stream().filter(calledFromOutside::contains))
                 .as("private natives that a nestmate calls")
                 .allMatch(method -> JdkNatives.isSuspect(method.owner(), method.name(), true));
+    }
+
+    /** A method with bytecode would be counted as the program's own work. */
+    @ParameterizedTest(name = "JDK {0}")
+    @MethodSource("releases")
+    void countersCallOnlyTheNativesOfUnsafe(int release) throws IOException {
+        readModule(Path.of("target/classes/dev/postage/agent/boot"));
+        Map<String, String> home =
+                Map.of("java.home", TestJdk.of(release).home().toString());
+        try (FileSystem image = FileSystems.newFileSystem(URI.create("jrt:/"), home)) {
+            readMethods(new ClassReader(Files.readAllBytes(image.getPath("modules/java.base", UNSAFE + ".class"))));
+        }
+
+        assertThat(calledFromOutside)
+                .filteredOn(method -> method.owner().equals(UNSAFE) && !natives.contains(method))
+                .map(Member::name)
+                .as("methods with bytecode, which must only run during start-up or while muted")
+                .containsOnly(
+                        "getUnsafe",
+                        "objectFieldOffset",
+                        "ensureClassInitialized",
+                        "shouldBeInitialized",
+                        "getAddress");
     }
 
     static IntStream releases() {
@@ -98,6 +123,9 @@ class JdkNativesTest {
                     int access, String name, String descriptor, String signature, String[] thrown) {
                 Member method = new Member(reader.getClassName(), name, descriptor);
                 boolean isNative = (access & Opcodes.ACC_NATIVE) != 0;
+                if (isNative) {
+                    natives.add(method);
+                }
                 if (isNative && (access & Opcodes.ACC_PRIVATE) != 0) {
                     privateNatives.add(method);
                 } else if (!isNative && JdkNatives.isAlwaysNative(method.owner(), name, descriptor)) {
