@@ -54,7 +54,10 @@ final class OneScreenTest {
         assertFits(TerminalReport.render(report, false));
         assertFits(TestOutput.render(report));
         assertThat(Printed.verbose(report))
-                .contains("sql.statements<=", "waits.micros<=", "handoffs<=", "retained.bytes<=")
+                .containsPattern("sql.statements .* 0.2 more")
+                .containsPattern("waits.micros .* 50 % more")
+                .containsPattern("handoffs .* 10 % more")
+                .containsPattern("retained.bytes .* 10 % more")
                 .containsIgnoringWhitespaces("Long".repeat(40));
     }
 
