@@ -16,7 +16,9 @@ public final class CallEffects {
 
     /** Whether it may change its receiver or its arguments. */
     public static boolean mayWrite(String owner, String name) {
-        return startsWithAny(name, WRITING) && !owner.equals("java/util/Iterator");
+        boolean ofStream = owner.startsWith("java/io/") || owner.endsWith("Channel") || owner.endsWith("Socket");
+        return (startsWithAny(name, WRITING) && !owner.equals("java/util/Iterator"))
+                || (ofStream && startsWithAny(name, " read skip seek receive accept transfer print println printf "));
     }
 
     /** Whether it may change or depend on something that cannot be reached from its operands. */

@@ -2,6 +2,7 @@ package dev.postage.agent.repeats;
 
 import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.boot.PostageTypes;
+import java.io.FileDescriptor;
 import java.lang.reflect.Array;
 import java.nio.Buffer;
 import jdk.internal.misc.Unsafe;
@@ -96,11 +97,15 @@ final class StateDigest {
         } else {
             FieldLayouts.Layout layout = FieldLayouts.of(object);
             add(layout.name());
-            omissions += layout.fields() == null || (object instanceof Buffer buffer && buffer.isDirect()) ? 1 : 0;
+            omissions += layout.fields() == null || hasNativeState(object) ? 1 : 0;
             for (int i = 0; layout.fields() != null && i < layout.fields().length; i++) {
                 field(object, layout.fields()[i] >> FieldLayouts.TYPE_BITS, (byte) layout.fields()[i]);
             }
         }
+    }
+
+    private static boolean hasNativeState(Object object) {
+        return object instanceof FileDescriptor || (object instanceof Buffer buffer && buffer.isDirect());
     }
 
     private void field(Object object, long offset, byte type) {

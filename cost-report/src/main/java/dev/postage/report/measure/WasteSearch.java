@@ -48,11 +48,9 @@ public final class WasteSearch {
                 .map(ServiceRow::name)
                 .filter(ServiceRounds::isError)
                 .isPresent();
+        List<Waste> byRules = WasteRule.findIn(tree, cost.figures().messages(), classes::codeOf);
         List<Waste> waste = Stream.concat(
-                        repeats
-                                .addTo(WasteRule.findIn(tree, cost.figures().messages(), classes::codeOf), tree)
-                                .stream(),
-                        libraries.waste().stream())
+                        repeats.addTo(byRules, tree, classes::codeOf).stream(), libraries.waste().stream())
                 .filter(each -> !failing || !each.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
                 .filter(each -> !isMarked(each.line()) && !isMarked(each.payer()))
                 .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))

@@ -80,6 +80,19 @@ final class RepeatedWorkIT {
                     new Parsed(s);
                     new Parsed(s); // same input
                 }
+                public static void streams(String s) throws Exception {
+                    try (var file = new java.io.RandomAccessFile("target/" + s, "rw")) {
+                        emits(file); emits(file);
+                        file.seek(0);
+                        takes(file); takes(file);
+                    }
+                }
+                static int emits(java.io.DataOutput out) throws Exception {
+                    int h = 0; for (int i = 0; i < 2000; i++) h++; out.write(7); return h;
+                }
+                static int takes(java.io.DataInput in) throws Exception {
+                    int h = in.readByte(); for (int i = 0; i < 2000; i++) h++; return h;
+                }
                 static class Parsed { int size; Parsed(String s) { size = check(s); } }
                 static class Sum {
                     static int size(String s) { int h = 0; for (int i = 0; i < 2000; i++) h += s.length(); return h; }
@@ -100,7 +113,7 @@ final class RepeatedWorkIT {
                 String s = "hunter" + i;
                 Work.twice(s); Work.loop(s); Work.constant(s); Work.effects(s); Work.queries(db, i);
                 for (int k = 0; k < 5; k++) Work.patterns(s);
-                Work.validate(s, 0); Work.validate(s, 0); Work.files(s);
+                Work.validate(s, 0); Work.validate(s, 0); Work.files(s); Work.streams(s);
             }
             """;
 

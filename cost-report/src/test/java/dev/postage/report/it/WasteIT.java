@@ -47,11 +47,13 @@ final class WasteIT {
                         "Return a value instead.",
                         "Configure the factory once for each thread, and keep it.",
                         "Test for this case before the call.");
+        assertThat(result.sourceLines().orElseThrow().advice())
+                .map(waste -> waste.problem())
+                .contains("Throws and catches NumberFormatException, 4 times per message");
         assertThat(out)
                 .containsOnlyOnce("What one message costs")
                 .contains(
                         "Builds an ObjectMapper for each message.",
-                        "Throws and catches NumberFormatException, 4 times per message.",
                         "Waits for a peer in the loop around Wasteful.java:66, 4 times per message.");
         assertThat(out.lines()).hasSizeLessThanOrEqualTo(35);
     }

@@ -50,6 +50,13 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                 .toList();
     }
 
+    /** The calls that the advice on logging does not save already. */
+    List<SourceSite> sitesWithoutLogArguments() {
+        List<OwnCall> calls = cost.sites().keySet().stream().map(this::call).toList();
+        WasteMatchers all = new WasteMatchers(calls, cost.total(), cost.calls(), key -> method.code());
+        return all.withoutLogArguments().calls().stream().map(OwnCall::site).toList();
+    }
+
     /** The lines that now call a mock for each item, which is how an N+1 query looks in a unit test. */
     public Stream<Waste> mocksInLoops(MethodCost before) {
         long added = before.calls() > 0

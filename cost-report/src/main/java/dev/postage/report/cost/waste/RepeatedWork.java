@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Decides which of the calls that the agent has watched are work that is done twice, and what they cost in all. */
 public final class RepeatedWork {
@@ -35,7 +37,14 @@ public final class RepeatedWork {
     /** The same if it is not always a repeat, since cheap calls often recur by chance; and for a constant input. */
     private static final int MIN_COST_IF_DOUBTFUL = 1_000;
 
-    private static final List<String> OUTPUT = List.of("file.writes", "socket.writes", "http.calls", "handoffs");
+    private static final List<String> EFFECTS = List.of(
+            "file.writes",
+            "file.syncs",
+            "socket.writes",
+            "socket.bytes.read",
+            "socket.connections",
+            "http.calls",
+            "handoffs");
 
     private final Map<SourceSite, List<RepeatedCall>> findings;
     private final List<RepeatedCall> texts;
@@ -97,9 +106,11 @@ public final class RepeatedWork {
     }
 
     /** Adds the repeated work in a program's steady cost to its other waste. It must take 1 % of the instructions. */
-    public List<Waste> addTo(List<Waste> others, CallTree tree) {
+    public List<Waste> addTo(List<Waste> others, CallTree tree, Function<MethodKey, List<MethodNode>> code) {
         Map<SourceSite, Counts> sites = new HashMap<>();
-        OwnCall.in(tree)
+        new WasteMatchers(OwnCall.in(tree), tree.total(), 1, code)
+                .withoutLogArguments()
+                .calls()
                 .forEach(call -> sites.merge(
                         call.site(),
                         call.inclusive().plus(MethodCost.event(MethodCost.ENTRIES, call.runs())),
@@ -115,6 +126,7 @@ public final class RepeatedWork {
     /** The same for a method in which either the repeat or the first call is on a changed line. */
     public List<Waste> addTo(List<Waste> others, ChangedLineWaste changed) {
         Map<SourceSite, Counts> sites = new HashMap<>(changed.cost().sites());
+        sites.keySet().retainAll(changed.sitesWithoutLogArguments());
         sites.keySet()
                 .removeIf(site -> findings.getOrDefault(site, List.of()).stream()
                         // whoever gets a new object may change it
@@ -156,12 +168,14 @@ public final class RepeatedWork {
         return sites.keySet().stream()
                 .sorted(Comparator.comparing(site -> site.appendTo("")))
                 .flatMap(site -> findings.getOrDefault(site, List.of()).stream()
-                        .filter(call -> call.kind() == RepeatedCall.Kind.QUERY
-                                || OUTPUT.stream()
-                                        .allMatch(metric -> sites.get(site).extra(metric) == 0))
+                        .filter(call -> call.kind() == RepeatedCall.Kind.QUERY || !hasEffect(sites.get(site)))
                         .limit(1)
                         .map(call ->
                                 describe(call, sites.get(site).extra(MethodCost.ENTRIES), most.applyAsLong(site))));
+    }
+
+    private static boolean hasEffect(Counts cost) {
+        return EFFECTS.stream().anyMatch(metric -> cost.extra(metric) > 0);
     }
 
     /** Scales the sample to this many calls. */

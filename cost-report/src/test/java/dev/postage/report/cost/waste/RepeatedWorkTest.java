@@ -47,11 +47,12 @@ final class RepeatedWorkTest {
     }
 
     @Test
-    void neverAsksToDropOutput() {
+    void neverAsksToDropOutputOrTheNextRead() {
         RepeatedCall call = new RepeatedCall(RepeatedCall.Kind.REPEAT, nameOf(SITE), "", 9, 9, 9, 18_000);
 
         assertThat(find(Counts.ZERO, call)).hasSize(1);
         assertThat(find(MethodCost.event("file.writes", 1), call)).isEmpty();
+        assertThat(find(MethodCost.event("socket.bytes.read", 1), call)).isEmpty();
     }
 
     @Test
@@ -75,6 +76,7 @@ final class RepeatedWorkTest {
                         -1, new MethodKey("app.Frame", "kind", SITE.appendTo("()V")), new Counts(1_000, 0, 0)),
                 new CallTree.Call(
                         0, new MethodKey("app.Frame", "valid", "()Z"), output.plus(new Counts(1_999_000, 0, 0)))));
-        return new RepeatedWork(RepeatedCall.in(Map.of(RepeatedCall.ENTRY, entry))).addTo(List.of(), tree);
+        return new RepeatedWork(RepeatedCall.in(Map.of(RepeatedCall.ENTRY, entry)))
+                .addTo(List.of(), tree, method -> List.of());
     }
 }
