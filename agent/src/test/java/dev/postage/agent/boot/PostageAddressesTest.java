@@ -20,6 +20,7 @@ class PostageAddressesTest {
         Unsafe unsafe = Unsafe.getUnsafe();
         PostageAddresses.clockOffset = unsafe.staticFieldOffset(SoftReference.class.getDeclaredField("clock"));
         PostageLayout.arrayBase[1] = Math.toIntExact(unsafe.arrayBaseOffset(Object[].class));
+        PostageLayout.arrayBase[8] = Math.toIntExact(unsafe.arrayBaseOffset(byte[].class));
         PostageLayout.arrayShift[1] = Integer.numberOfTrailingZeros(unsafe.arrayIndexScale(Object[].class));
     }
 
