@@ -349,7 +349,7 @@ final class CompareMavenIT {
     }
 
     @Test
-    void measuresScenariosBesideTests() throws Exception {
+    void measuresScenariosBesideTestsAndOnlyInTheFirstShard() throws Exception {
         plugins("tool", plugin("maven-jar-plugin", "3.4.2", ""));
         shop.write(
                 "tool/src/main/java/Main.java",
@@ -361,6 +361,8 @@ final class CompareMavenIT {
         shop.till("tool", MANY);
 
         assertThat(shop.compareIn("tool").ends(3).out()).contains("checkout", "TillTest.adds");
+        assertThat(shop.compareIn("tool", "--shard", "1/2").ends(3).out()).contains("checkout");
+        assertThat(shop.compareIn("tool", "--shard", "2/2").ends(0).out()).doesNotContain("checkout");
     }
 
     private void useLibrary(int version, String check) throws Exception {

@@ -57,6 +57,26 @@ final class CompareShardsIT {
         assertThat(shop.postage("merge", "1.json", "2.json").ends(0).out()).contains("1 pass, 1 new");
     }
 
+    @Test
+    void aSuiteFileOfTestNgRunsInTheFirstShardOnly() throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(/* maven= */ true, "<suiteXmlFiles><file>suite.xml</file></suiteXmlFiles>");
+        shop.dependOn("org.testng:testng:7.10.2");
+        shop.write("suite.xml", """
+                <suite name="shop"><test name="cart"><classes><class name="CartTest"/></classes></test></suite>
+                """);
+        shop.write("src/test/java/CartTest.java", """
+                public class CartTest { @org.testng.annotations.Test public void adds() { Till.add(); } }
+                """);
+        writeTill(shop, 20);
+        shop.commit();
+        writeTill(shop, 900);
+
+        shard(shop, "1/2").ends(3);
+        assertThat(shard(shop, "2/2").ends(0).out()).contains("no tests in this shard");
+        assertThat(shop.postage("merge", "1.json", "2.json").ends(3).out()).contains("1 test: 1 fail");
+    }
+
     private ShopProject shop(boolean maven, String... tests) throws Exception {
         ShopProject shop = new ShopProject(folder);
         shop.build(maven, "");

@@ -56,7 +56,7 @@ final class AccountNotes {
             notes.add("Passed, but NOT CHECKED, because counts are missing on one side or both: "
                     + PlainText.abridged(missing, "; ", MAX_NAMED, "test") + "."
                     + (account.missingTests().stream().anyMatch(MissingTests::mayHaveRunChange)
-                            ? " Changed code may have run there."
+                            ? " Changed code may have run there. Exclude tests that can never be counted."
                             : ""));
         }
         unmeasured(report).ifPresent(notes::add);
