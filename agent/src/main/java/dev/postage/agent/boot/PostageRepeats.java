@@ -17,6 +17,12 @@ public abstract class PostageRepeats {
     /** Something after which no earlier result need still be valid, such as a wait or an update of the database. */
     public static final int BARRIER = 2;
 
+    /** A {@link #WRITE} that sets a field, or overwrites an array or a collection. */
+    public static final int STORE = 3;
+
+    /** Taking a lock. */
+    public static final int LOCK = 4;
+
     /** Makes the threads' watchers; null if this JVM has none. */
     public static PostageRepeats first;
 
@@ -109,7 +115,15 @@ public abstract class PostageRepeats {
         }
     }
 
-    /** Reports a {@link #WRITE}, {@link #EFFECT} or {@link #BARRIER}. */
+    /** The same for a primitive. */
+    public static void readsStatic(long value) {
+        PostageRepeats watcher = watching();
+        if (watcher != null) {
+            watcher.shares(value);
+        }
+    }
+
+    /** Reports a kind of change, such as a {@link #WRITE}. */
     public static void changes(int kind) {
         PostageRepeats watcher = watching();
         if (watcher != null) {
@@ -175,6 +189,8 @@ public abstract class PostageRepeats {
     protected abstract void callEnds(int classNumber, int number, Object result, long resultNumber);
 
     protected abstract void shares(Object value);
+
+    protected abstract void shares(long value);
 
     protected abstract void change(int kind);
 

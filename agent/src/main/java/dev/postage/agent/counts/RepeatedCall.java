@@ -31,6 +31,9 @@ public record RepeatedCall(
     /** It opens a file or a resource. */
     public static final int OPENS = 16;
 
+    /** It calls a logger. */
+    public static final int LOGS = 32;
+
     private static final String SEPARATOR = "\u0002";
 
     /** What was the same. */
@@ -48,7 +51,10 @@ public record RepeatedCall(
         FILE,
 
         /** Its first argument, which is a string, in all messages. */
-        TEXT
+        TEXT,
+
+        /** Nothing: it only gives the cost of a call that may be an argument of a logger. */
+        SAMPLE
     }
 
     public String line() {
@@ -61,7 +67,7 @@ public record RepeatedCall(
         List<RepeatedCall> all = new ArrayList<>();
         for (String line : fingerprint.getOrDefault(ENTRY, "").split("\n", -1)) {
             String[] fields = line.split(SEPARATOR, -1);
-            if (line.matches("(REPEAT|QUERY|CONSTANT|FILE|TEXT)(\\x02[^\\x02]*){2}(\\x02\\d{1,18}){4}")) {
+            if (line.matches("(REPEAT|QUERY|CONSTANT|FILE|TEXT|SAMPLE)(\\x02[^\\x02]*){2}(\\x02\\d{1,18}){4}")) {
                 all.add(new RepeatedCall(
                         Kind.valueOf(fields[0]),
                         fields[1],

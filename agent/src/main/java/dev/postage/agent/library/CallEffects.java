@@ -5,10 +5,12 @@ public final class CallEffects {
     private static final String WRITING =
             " add put set remove clear offer poll push pop next append write merge compute"
                     + " increment decrement getAnd compareAnd register save persist update delete insert"
-                    + " record mark reset ";
+                    + " record mark reset fill sort swap shuffle accumulate retain drain arraycopy ";
 
-    private static final String SENDING = " send publish submit execute schedule signal notify release unpark ";
-    private static final String FILE_CHANGES = " create delete mkdir mkdirs move copy rename write set ";
+    private static final String SENDING =
+            " send publish submit execute schedule signal notify release unpark interrupt ";
+    private static final String FILE_CHANGES =
+            " create delete mkdir mkdirs move copy rename write set newOutputStream newBufferedWriter ";
     private static final String CLOCKS = " now currentTimeMillis nanoTime random instant millis ";
     private static final String PLUMBING = " get put add size length charAt isEmpty iterator valueOf getClass ordinal ";
 
@@ -18,7 +20,13 @@ public final class CallEffects {
     public static boolean mayWrite(String owner, String name) {
         boolean ofStream = owner.startsWith("java/io/") || owner.endsWith("Channel") || owner.endsWith("Socket");
         return (startsWithAny(name, WRITING) && !owner.equals("java/util/Iterator"))
+                || (owner.endsWith("Map") && name.startsWith("replace"))
                 || (ofStream && startsWithAny(name, " read skip seek receive accept transfer print println printf "));
+    }
+
+    /** Whether a call that may write discards the earlier contents. */
+    public static boolean overwrites(String name) {
+        return startsWithAny(name, " clear fill reset ");
     }
 
     /** Whether it may change or depend on something that cannot be reached from its operands. */
@@ -29,6 +37,10 @@ public final class CallEffects {
                 || owner.endsWith("Handle")
                 || (owner.equals("java/util/Date") && name.equals("<init>"))
                 || (owner.equals("java/util/Calendar") && isStatic)
+                || (owner.equals("java/util/GregorianCalendar") && name.equals("<init>"))
+                || (owner.equals("java/lang/System") && name.equals("getProperties"))
+                || owner.equals("java/util/function/LongSupplier")
+                || name.endsWith("Async")
                 || CLOCKS.contains(" " + name + " ")
                 || startsWithAny(name, SENDING)
                 || (name.equals("start") && owner.startsWith("java/lang/"))
@@ -36,10 +48,13 @@ public final class CallEffects {
                 || (isStatic && startsWithAny(name, " set put remove clear register "));
     }
 
-    /** Whether it waits or changes a file, after which no earlier result need still be valid. */
+    /** Whether it waits, rolls back or changes a file, after which no earlier result need still be valid. */
     public static boolean isBarrier(String owner, String name) {
         boolean ofFiles = owner.startsWith("java/io/File") || owner.equals("java/nio/file/Files");
-        return startsWithAny(name, ofFiles ? FILE_CHANGES : " sleep wait await park ");
+        return owner.equals("java/io/FileOutputStream")
+                || owner.equals("java/io/FileWriter")
+                || startsWithAny(
+                        name, ofFiles ? FILE_CHANGES : " sleep wait await park rollback setSchema setCatalog ");
     }
 
     /** Whether the class with this binary name is a library's logger. */
@@ -51,7 +66,12 @@ public final class CallEffects {
     public static boolean opens(String owner, String name) {
         return name.equals("<init>")
                 ? owner.equals("java/io/FileInputStream") || owner.equals("java/io/FileReader")
-                : " getResourceAsStream newInputStream newBufferedReader ".contains(" " + name + " ");
+                : " getResourceAsStream newInputStream newBufferedReader openStream ".contains(" " + name + " ");
+    }
+
+    /** Whether it reads a whole file, with too few instructions to stand out by its cost. */
+    public static boolean readsFile(String owner, String name) {
+        return owner.equals("java/nio/file/Files") && " readString readAllBytes lines ".contains(" " + name + " ");
     }
 
     /** Whether it is too cheap to watch. */

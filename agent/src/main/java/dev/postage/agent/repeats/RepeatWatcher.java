@@ -4,6 +4,7 @@ import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
+import dev.postage.agent.counts.RepeatedCall;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -99,7 +100,7 @@ public final class RepeatWatcher extends PostageRepeats {
 
     private void dropThrownCalls() {
         while (message.open != null && message.open.depth >= depth) {
-            message.open = message.open.caller;
+            message.open = message.open.leave();
         }
     }
 
@@ -198,9 +199,25 @@ public final class RepeatWatcher extends PostageRepeats {
     }
 
     @Override
+    protected void shares(long value) {
+        message.statics += StateDigest.mix(0, value);
+    }
+
+    @Override
     protected void change(int kind) {
+        if (kind == LOCK) {
+            message.locks();
+            return;
+        }
+        WatchedCall call = message.open;
+        // a method that only stores is needed even if the tests have left the same values there
+        boolean isPurpose =
+                kind == STORE && call != null && call.site.has(RepeatedCall.VOID) && depth == call.depth + 1;
+        if (isPurpose) {
+            call.site.spoilt = true;
+        }
         message.writes++;
-        message.effects += kind == WRITE ? 0 : 1;
+        message.effects += kind == WRITE || kind == STORE ? 0 : 1;
         if (kind == BARRIER) {
             message.interrupted = true;
             statement(null);
@@ -222,8 +239,20 @@ public final class RepeatWatcher extends PostageRepeats {
         PostageThread muted = PostageThreads.mute();
         try {
             String text = sql.trim().toLowerCase(Locale.ROOT).replace('\n', ' ').replace('\t', ' ');
+            text = text.startsWith("/*")
+                    ? text.substring(text.indexOf("*/") + 2).trim()
+                    : text;
             for (String word : List.of(
-                    " for ", "nextval", "_lock(", "rand(", "random(", "uuid(", " into ", "update ", "delete ",
+                    " for ",
+                    "nextval",
+                    "_lock(",
+                    "rand(",
+                    "random(",
+                    "uuid(",
+                    " into ",
+                    " update ",
+                    "(update ",
+                    "delete from ",
                     "_id(")) {
                 text = text.contains(word) ? "" : text;
             }

@@ -62,7 +62,10 @@ final class StateDigest {
         if (object == null) {
             add(-1);
         } else if (object instanceof String) {
+            // the rest of a long string cannot change
+            int before = omissions;
             primitives(UNSAFE.getReference(object, STRING_BYTES));
+            omissions = before;
         } else {
             int link = links[chainOf(object)];
             while (link > 0 && queue[link - 1] != object) {

@@ -1,8 +1,10 @@
 package dev.postage.agent.repeats;
 
 import dev.postage.agent.counts.RepeatedCall;
+import java.lang.ref.SoftReference;
+import java.util.Arrays;
 
-/** One call in a watched message. It refers to its operands and its result until that message ends. */
+/** One call in a watched message. Its operands and result are kept until that message ends or the heap is full. */
 final class WatchedCall {
     final WatchedSite site;
 
@@ -34,9 +36,14 @@ final class WatchedCall {
     int lastCall;
 
     long input;
-    Object result;
     long output;
     long cost;
+
+    /** A digest of the primitive static fields that it read. */
+    long statics;
+
+    /** Once it has ended, its operands followed by its result. */
+    private SoftReference<Object[]> kept;
 
     // the watcher's running totals when it began
     int writes;
@@ -52,6 +59,24 @@ final class WatchedCall {
         this.inRepeat = caller != null && caller.inRepeat;
     }
 
+    void keep(Object result) {
+        Object[] values = Arrays.copyOf(operands, operands.length + 1);
+        values[operands.length] = result;
+        kept = new SoftReference<>(values);
+    }
+
+    /** Lets go of the operands, which its callees would otherwise keep alive. Returns the caller. */
+    WatchedCall leave() {
+        operands = null;
+        return caller;
+    }
+
+    /** Whether the result that it has kept may have changed. */
+    boolean hasOtherResult(StateDigest digest) {
+        Object[] values = kept.get();
+        return values == null || (values[values.length - 1] != null && digest.of(values[values.length - 1]) != output);
+    }
+
     long digestOfInput(StateDigest digest) {
         long hash = numbers;
         for (Object operand : operands) {
@@ -62,11 +87,12 @@ final class WatchedCall {
 
     /** Other objects than values must be identical, because tests often use several that are equal by chance. */
     boolean hasInputOf(WatchedCall other) {
-        boolean same = input == other.input && operands.length == other.operands.length;
+        Object[] earlier = input == other.input ? other.kept.get() : null;
+        boolean same = earlier != null && operands.length + 1 == earlier.length;
         for (int i = 0; same && i < operands.length; i++) {
             Object operand = operands[i];
-            same = operand == other.operands[i]
-                    || (operand instanceof String && operand.equals(other.operands[i]))
+            same = operand == earlier[i]
+                    || (operand instanceof String && operand.equals(earlier[i]))
                     || operand instanceof Number
                     || operand instanceof Object[];
         }

@@ -28,6 +28,7 @@ final class WatchedMessage {
     int writes;
     int effects;
     int methods;
+    long statics;
 
     /** The calls that changed nothing; those before {@link #valid} are outdated. */
     private WatchedCall[] ended = new WatchedCall[16];
@@ -35,6 +36,9 @@ final class WatchedMessage {
     private int size;
     private int valid;
     private int calls;
+
+    /** The JDBC connection that the user's code has used last, or null. */
+    private Object connection;
 
     private final List<Query> queries = new ArrayList<>();
     private final List<Shared> shared = new ArrayList<>();
@@ -60,8 +64,11 @@ final class WatchedMessage {
         call.writes = writes;
         call.effects = effects;
         call.methods = methods;
+        call.statics = statics;
         call.omissions = digest.omissions;
         call.shared = shared.size();
+        call.site.inRepeats += call.inRepeat && call.site.isWorthDigests() ? 1 : 0;
+        noteConnection(call);
         call.compared = call.site.isWorthDigests() && !call.inRepeat;
         call.site.calls += call.site.isWorthDigests() || call.site.spoilt ? 1 : 0;
         calls++;
@@ -70,6 +77,18 @@ final class WatchedMessage {
             call.input = call.digestOfInput(digest);
             call.site.steps += digest.steps - steps;
             findOriginal(call);
+        }
+    }
+
+    /** Connections that are open side by side may lead to different databases. */
+    private void noteConnection(WatchedCall call) {
+        if (call.site.connects) {
+            connection = null;
+        } else if (call.site.usesConnection) {
+            if (connection != null && connection != call.operands[0]) {
+                queries.clear();
+            }
+            connection = call.operands[0];
         }
     }
 
@@ -88,22 +107,24 @@ final class WatchedMessage {
     /** The {@link #open} call has returned, and has its cost. */
     void end(Object result, long number) {
         WatchedCall call = open;
-        open = call.caller;
+        call.statics = statics - call.statics;
         call.site.costs(call.cost);
         if (call.query != null) {
             call.query.instructions += call.cost;
         }
         if (call.compared && call.site.has(RepeatedCall.OPENS) && call.site.has(RepeatedCall.FIXED)) {
+            call.site.spoilt |= interrupted;
             // a stream is never the same twice
             call.site.runsWithFixedOperands(call.input, 0, input, call.fixedCaller());
         } else if (call.compared) {
             long steps = digest.steps;
             call.site.spoilt |= hasChangedSomething(call);
-            call.result = result;
+            call.keep(result);
             call.output = digest.of(result) + number;
             call.site.steps += digest.steps - steps;
             compare(call);
         }
+        open = call.leave();
     }
 
     private boolean hasChangedSomething(WatchedCall call) {
@@ -124,14 +145,20 @@ final class WatchedMessage {
     private void compare(WatchedCall call) {
         WatchedSite site = call.site;
         WatchedCall original = call.original;
-        site.spoilt |= original != null && original.output != call.output;
+        site.spoilt |= original != null && (original.output != call.output || original.statics != call.statics);
+        // a check has no result that would show a change beyond the digest
+        site.spoilt |= original != null
+                && site.has(RepeatedCall.VOID)
+                && original.writes != call.writes
+                && digest.omissions != call.omissions;
         if (site.spoilt) {
             return;
         }
         if (original != null && WatchedSite.isSameCost(original.cost, call.cost)) {
             site.repeats.add(original.site == site ? original.apartFrom(call).site : original.site, call.cost);
         } else if (original == null && site.has(RepeatedCall.FIXED) && !site.has(RepeatedCall.VOID)) {
-            site.runsWithFixedOperands(StateDigest.mix(call.input, call.output), call.cost, input, call.fixedCaller());
+            site.runsWithFixedOperands(
+                    StateDigest.mix(call.input, call.output) + call.statics, call.cost, input, call.fixedCaller());
         }
         ended = size < ended.length ? ended : Arrays.copyOf(ended, 2 * size);
         ended[size++] = call;
@@ -177,6 +204,11 @@ final class WatchedMessage {
         }
     }
 
+    /** A check that is made again under a lock is no repeat. */
+    void locks() {
+        valid = size;
+    }
+
     /** No earlier result need still be valid. */
     void forget() {
         valid = size;
@@ -195,6 +227,6 @@ final class WatchedMessage {
     }
 
     private boolean hasOtherResult(WatchedCall call) {
-        return call != null && call.result != null && digest.of(call.result) != call.output;
+        return call != null && call.hasOtherResult(digest);
     }
 }

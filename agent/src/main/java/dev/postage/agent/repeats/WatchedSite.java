@@ -13,6 +13,7 @@ final class WatchedSite {
 
     private static final int CALLS_UNTIL_CHEAP = 16;
     private static final int MOST_STEPS = 500_000;
+    private static final int MOST_LOG_ARGUMENTS = 8;
 
     /** By class number and number within the class. */
     private static volatile WatchedSite[][] all = {};
@@ -23,9 +24,16 @@ final class WatchedSite {
     /** A hash of the method that it calls. */
     final int callee;
 
+    // whether it gets a JDBC connection, or calls a method of one
+    final boolean connects;
+    final boolean usesConnection;
+
     final Tally repeats = new Tally();
     final Tally queries = new Tally();
     long calls;
+
+    /** How many of those were inside a repeat, whose saving includes them. */
+    long inRepeats;
 
     /** The work that went into its digests. */
     long steps;
@@ -38,6 +46,7 @@ final class WatchedSite {
 
     private final Tally constant = new Tally();
     private final Tally text = new Tally();
+    private final Tally sample = new Tally();
     private boolean costly;
     private long firstOutcome;
     private long firstText;
@@ -67,7 +76,9 @@ final class WatchedSite {
                 : (name.substring(name.lastIndexOf(SourceSite.SEPARATOR))
                                 + name.substring(name.indexOf('('), name.indexOf(SourceSite.SEPARATOR)))
                         .hashCode();
-        this.costly = has(RepeatedCall.OPENS);
+        this.connects = name.endsWith("#getConnection");
+        this.usesConnection = name.contains("java.sql.Connection#") && has(RepeatedCall.RECEIVER);
+        this.costly = has(RepeatedCall.OPENS) || connects;
     }
 
     /** Needs no muting. A method has an empty name. */
@@ -113,6 +124,7 @@ final class WatchedSite {
 
     void costs(long instructions) {
         costly |= instructions >= CHEAP;
+        sample.add(null, instructions);
     }
 
     /** Hash tables and filled caches make equal work differ a little. */
@@ -148,9 +160,15 @@ final class WatchedSite {
     static synchronized String findings() {
         StringBuilder lines = new StringBuilder();
         for (WatchedSite[] ofClass : all) {
-            for (int i = 0; ofClass != null && i < ofClass.length; i++) {
-                if (ofClass[i] != null && ofClass[i].costly) {
-                    ofClass[i].addTo(lines);
+            // calls are numbered in the order of the code, so the arguments of a logger come just before it
+            int nextLog = Integer.MAX_VALUE;
+            for (int i = ofClass == null ? -1 : ofClass.length - 1; i >= 0; i--) {
+                WatchedSite site = ofClass[i];
+                if (site != null) {
+                    lines.append(
+                            nextLog - i <= MOST_LOG_ARGUMENTS ? site.line(RepeatedCall.Kind.SAMPLE, site.sample) : "");
+                    nextLog = site.has(RepeatedCall.LOGS) ? i : nextLog;
+                    site.addTo(lines);
                 }
             }
         }
@@ -158,8 +176,11 @@ final class WatchedSite {
     }
 
     private void addTo(StringBuilder lines) {
+        if (!costly) {
+            return;
+        }
         if (has(RepeatedCall.OPENS)) {
-            lines.append(inputVaried ? line(RepeatedCall.Kind.FILE, constant) : "");
+            lines.append(inputVaried && !spoilt ? line(RepeatedCall.Kind.FILE, constant) : "");
             return;
         }
         boolean pure = !spoilt && !resultChanged;
@@ -172,8 +193,9 @@ final class WatchedSite {
 
     private String line(RepeatedCall.Kind kind, Tally tally) {
         String other = tally.other == null ? "" : tally.other.name;
+        long watched = tally == constant ? constant.chances + inRepeats : calls;
         return tally.times > 0
-                ? new RepeatedCall(kind, name, other, calls, tally.chances, tally.times, tally.instructions).line()
+                ? new RepeatedCall(kind, name, other, watched, tally.chances, tally.times, tally.instructions).line()
                 : "";
     }
 }

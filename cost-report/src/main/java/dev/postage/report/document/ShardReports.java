@@ -164,7 +164,8 @@ public final class ShardReports {
         if (!missing.isEmpty()) {
             throw new DocumentException(
                     String.join(", ", missing) + (missing.size() == 1 ? " is" : " are")
-                            + " missing, so there is no verdict. Check that every job has finished, and merge all their results");
+                            + " missing, so there is no verdict. Check that every job has finished,"
+                            + " and merge all their results");
         }
     }
 }

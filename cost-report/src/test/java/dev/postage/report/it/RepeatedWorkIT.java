@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.SuiteLineCosts;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.measure.suite.SuiteReader;
 import dev.postage.report.runs.Counts;
@@ -117,6 +118,46 @@ final class RepeatedWorkIT {
             }
             """;
 
+    /** Calls that look repeated but are needed, and hot code that looks like one-time work. */
+    private static final String NEAR_MISSES = """
+            package app;
+            import java.nio.file.*;
+            import java.sql.*;
+            public class Work {
+                static final java.util.logging.Logger LOG = java.util.logging.Logger.getLogger("app");
+                static int limit, turns;
+                static int[] table;
+                static Integer first;
+                final int[] seen = new int[1000];
+                int reserved;
+                static int sum(int n) { int h = 0; for (int i = 0; i < n; i++) h += i; return h; }
+                static int weigh(int n) { int h = 0; for (int i = 0; i < n; i++) h += i; return h; }
+                static void check(int n) { for (int i = 0; i < n; i++) if (limit < 0) throw new Error(); }
+                void wipe() { for (int i = 0; i < 1000; i++) seen[i] = 0; }
+                String book(int n) { reserved++; return "" + sum(n); }
+                static byte[] chunk(int n) { return new byte[(4 << 20) + sum(n)]; }
+                static boolean ask(Connection db, int id) throws Exception {
+                    return db.createStatement().executeQuery("/* a */ select " + id + " last_update from dual").next();
+                }
+                void changesAStatic(int n) { check(n); limit++; check(n); }
+                void checksUnderALock(int n) { sum(n); synchronized (this) { sum(n); } }
+                void wipes(int n) { wipe(); if (n < 0) seen[0] = 1; wipe(); }
+                void fillsTheHeap() { for (int i = 50; i < 250; i++) chunk(i); }
+                void twoDatabases(Connection a, Connection b, int n) throws Exception { ask(a, n); ask(b, n); }
+                void rollsBack(Connection db, int n) throws Exception { ask(db, n); db.rollback(); ask(db, n); }
+                void asksTwice(Connection db, int n) throws Exception { ask(db, n); ask(db, n); }
+                void reads(int n) throws Exception { Files.readString(Path.of("pom.xml")); }
+                void logsACommand(int n) { LOG.fine(book(n)); }
+                void logsLittle(int n) { LOG.fine(sum(1) + "."); sum(9 * n); }
+                void sharesACallee(int n) { if (first == null) first = weigh(1); weigh(n); }
+                void counts(int n) { if (turns >= 0) { turns++; for (int i = 0; i < n; i++) seen[1]++; } }
+                void fills(int n) {
+                    if (table == null) { table = new int[4]; for (int i = 0; i < 4; i++) table[i] = i; }
+                    for (int i = 0; i < n; i++) seen[2] += table[i & 3];
+                }
+            }
+            """;
+
     @TempDir
     Path folder;
 
@@ -139,6 +180,33 @@ final class RepeatedWorkIT {
                 .noneMatch(waste ->
                         List.of("validate", "rules").contains(waste.line().method()));
         assertThat(json).doesNotContain("hunter");
+    }
+
+    @Test
+    void keepsNeededCallsAndHotCodeWithinASmallHeap() throws Exception {
+        ShopProject shop = project(NEAR_MISSES, """
+                var a = java.sql.DriverManager.getConnection("jdbc:h2:mem:");
+                var b = java.sql.DriverManager.getConnection("jdbc:h2:mem:");
+                Work work = new Work();
+                work.fillsTheHeap();
+                for (int n = 2000; n < 2020; n++) {
+                    work.changesAStatic(n); work.checksUnderALock(n); work.wipes(n); work.twoDatabases(a, b, n);
+                    work.rollsBack(a, n); work.asksTwice(a, n); work.reads(n); work.logsACommand(n);
+                    work.logsLittle(n); work.sharesACallee(n); work.counts(n); work.fills(n);
+                }
+                """);
+        shop.postage("count", "--json", "../r.json").ends(0);
+        SuiteLineCosts found = ReportDocument.read(Files.readString(folder.resolve("r.json")))
+                .suites()
+                .get(0)
+                .lines()
+                .orElseThrow();
+
+        assertThat(found.advice()).map(waste -> waste.line().method()).containsExactlyInAnyOrder("asksTwice", "reads");
+        assertThat(found.costliest())
+                .filteredOn(line -> line.cost().counts().instructions() > 100_000)
+                .map(line -> line.cost().method())
+                .contains("weigh", "counts", "fills");
     }
 
     @Test
@@ -173,13 +241,17 @@ final class RepeatedWorkIT {
     }
 
     private ShopProject project(String code) throws Exception {
+        return project(code, TEST);
+    }
+
+    private ShopProject project(String code, String test) throws Exception {
         ShopProject shop = new ShopProject(folder);
-        shop.build(true, "");
+        shop.build(true, "<argLine>-Xmx384m</argLine>");
         shop.dependOn("com.h2database:h2:2.3.232");
         shop.write("src/main/java/app/Work.java", code);
         shop.write(
                 "src/test/java/app/WorkTest.java",
-                "package app; public class WorkTest { @org.junit.Test public void works() throws Exception {" + TEST
+                "package app; public class WorkTest { @org.junit.Test public void works() throws Exception {" + test
                         + "}}");
         shop.commit();
         return shop;

@@ -5,6 +5,7 @@ import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.instrument.plan.MethodPlan;
 import dev.postage.agent.library.CallEffects;
+import dev.postage.agent.library.Scaffolding;
 import dev.postage.agent.library.request.Call;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,6 +23,8 @@ public final class RepeatEmitter implements MetricEmitter {
     private static final int WRITE = 0;
     private static final int EFFECT = 1;
     private static final int BARRIER = 2;
+    private static final int STORE = 3;
+    private static final int LOCK = 4;
 
     private final MethodPlan plan;
     private final Numbers numbers;
@@ -112,7 +115,10 @@ public final class RepeatEmitter implements MetricEmitter {
             fixedValues = 0;
         }
         if (watchesCalls && opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
-            changes(code, WRITE);
+            // most arrays of objects hold varargs
+            changes(code, opcode == Opcodes.AASTORE ? WRITE : STORE);
+        } else if (watchesCalls && opcode == Opcodes.MONITORENTER) {
+            changes(code, LOCK);
         }
     }
 
@@ -140,10 +146,12 @@ public final class RepeatEmitter implements MetricEmitter {
         } else if (opcode == Opcodes.PUTSTATIC) {
             changes(code, EFFECT);
         } else if (opcode == Opcodes.PUTFIELD && watchesCalls && !plan.constructor()) {
-            changes(code, WRITE);
-        } else if (opcode == Opcodes.GETSTATIC && descriptor.length() > 1) {
-            code.visitor().visitInsn(Opcodes.DUP); // value, value
-            CounterCalls.call(code.visitor(), RUNTIME, "readsStatic", "(" + OBJECT + ")V"); // value
+            changes(code, STORE);
+        } else if (opcode == Opcodes.GETSTATIC && (watchesCalls || descriptor.length() > 1)) {
+            Type type = Type.getType(descriptor);
+            code.visitor().visitInsn(type.getSize() == 1 ? Opcodes.DUP : Opcodes.DUP2); // value, value
+            CounterCalls.call(
+                    code.visitor(), RUNTIME, "readsStatic", "(" + widen(code.visitor(), type) + ")V"); // value
         }
     }
 
@@ -153,14 +161,23 @@ public final class RepeatEmitter implements MetricEmitter {
         int traits = takeOperands(
                 call.name(), call.descriptor(), Type.getArgumentTypes(call.descriptor()).length + (isStatic ? 0 : 1));
         if (isWatched(call)) {
-            watch(code, call, traits | (CallEffects.opens(call.owner(), call.name()) ? RepeatedCall.OPENS : 0));
+            boolean opens = CallEffects.opens(call.owner(), call.name())
+                    || ((traits & RepeatedCall.FIXED) != 0 && CallEffects.readsFile(call.owner(), call.name()));
+            boolean logs = Scaffolding.logs(call.owner(), call.name());
+            watch(code, call, traits | (opens ? RepeatedCall.OPENS : 0) | (logs ? RepeatedCall.LOGS : 0));
+        }
+        if (isStatic && call.owner().equals(plan.className())) {
+            // the callee reports what it really does, whatever its name
+            return;
         }
         if (CallEffects.isBarrier(call.owner(), call.name())) {
             changes(code, BARRIER);
         } else if (CallEffects.hasHiddenEffect(call.owner(), call.name(), isStatic)) {
             changes(code, EFFECT);
         } else if (watchesCalls && CallEffects.mayWrite(call.owner(), call.name())) {
-            changes(code, WRITE);
+            changes(code, CallEffects.overwrites(call.name()) ? STORE : WRITE);
+        } else if (watchesCalls && call.name().equals("lock")) {
+            changes(code, LOCK);
         }
     }
 

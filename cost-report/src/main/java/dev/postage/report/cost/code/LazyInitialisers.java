@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
@@ -16,7 +17,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -24,10 +24,14 @@ import org.objectweb.asm.tree.MethodNode;
 public final class LazyInitialisers {
     private static final Set<Integer> PUTS = Set.of(Opcodes.PUTSTATIC, Opcodes.PUTFIELD);
     private static final String FILLS = "(put|add|set|load|compareAnd|getAnd).*";
-    private static final Set<String> MEMOISERS = Set.of("computeIfAbsent", "updateAndGet", "memoize", "lazy");
+    private static final Pattern MEMOISERS =
+            Pattern.compile(".*(#(computeIfAbsent|updateAndGet|memoize|lazy|withInitial)|(Lazy|Memo)\\w*#(<init>|of))");
 
     /** By the name of each method, and of each lambda. */
     private final Map<String, List<Body>> methods = new HashMap<>();
+
+    /** By the name of an interface's method, those that implement it. */
+    private final Map<String, List<String>> implementations = new HashMap<>();
 
     /** @param method for a lambda, the method around it */
     private record Body(String method, ValueFlow flow, boolean ofSingleton) {}
@@ -36,8 +40,16 @@ public final class LazyInitialisers {
      * A branch that changes the field which its condition reads, or a function whose result such a field keeps.
      *
      * @param reached the methods that it calls, directly or not
+     * @param settles whether the code alone suggests that it runs once: it neither counts nor resets what it tests
+     * @param hasAllLoops whether it has loops, and the rest of its method has none
      */
-    public record Block(String method, Set<SourceSite> sites, Set<SourceSite> outsideLoops, Set<String> reached) {}
+    public record Block(
+            String method,
+            Set<SourceSite> sites,
+            Set<SourceSite> outsideLoops,
+            Set<String> reached,
+            boolean settles,
+            boolean hasAllLoops) {}
 
     /** Reads the methods that ran. */
     public LazyInitialisers(List<CompiledClass> classes, Set<String> ran) {
@@ -52,6 +64,11 @@ public final class LazyInitialisers {
                 if (ran.contains(owner) || method.name.equals("<clinit>")) {
                     methods.computeIfAbsent(nameOf(node.name, method.name), any -> new ArrayList<>())
                             .add(new Body(owner, new ValueFlow(method), singleton));
+                    node.interfaces.stream()
+                            .filter(name -> !name.startsWith("java/"))
+                            .forEach(name -> implementations
+                                    .computeIfAbsent(nameOf(name, method.name), key -> new ArrayList<>())
+                                    .add(owner));
                 }
             }
         }
@@ -64,42 +81,72 @@ public final class LazyInitialisers {
     }
 
     private Stream<Block> blocksAt(AbstractInsnNode each, Body body) {
-        if (each instanceof MethodInsnNode call && MEMOISERS.contains(call.name)) {
-            List<AbstractInsnNode> inputs = body.flow.inputs(call).toList();
-            if (body.method.endsWith("<clinit>") || fields(inputs, body, false).count() > 0) {
-                return bodies(callees(inputs)).map(function -> block(function, function.flow.code));
-            }
+        if (each instanceof MethodInsnNode call && keepsResult(call, body)) {
+            return callees(body.flow.inputs(call).toList())
+                    .flatMap(name -> bodies(Stream.of(name))
+                            .map(function -> block(function, function.flow.code, List.of(name), /* settles= */ true)));
         }
-        return each instanceof JumpInsnNode jump ? guardedBy(jump, body) : Stream.empty();
+        List<List<AbstractInsnNode>> branches = body.flow.branchesOf(each);
+        return branches.isEmpty() ? Stream.empty() : guardedBy(each, branches, body);
     }
 
-    private Stream<Block> guardedBy(JumpInsnNode jump, Body body) {
-        ValueFlow flow = body.flow;
-        List<AbstractInsnNode> test = List.copyOf(ValueFlow.<AbstractInsnNode>closure(Set.of(jump), flow::inputs));
+    private static boolean keepsResult(MethodInsnNode call, Body body) {
+        if (call.name.endsWith("ElseGet")) {
+            List<AbstractInsnNode> inputs = body.flow.sourcesOf(call);
+            return fields(inputs, body, false)
+                    .anyMatch(fields(body.flow.code, body, true).toList()::contains);
+        }
+        return MEMOISERS.matcher(call.owner + "#" + call.name).matches()
+                && (body.method.endsWith("<clinit>")
+                        || fields(body.flow.inputs(call).toList(), body, false).count() > 0);
+    }
+
+    private Stream<Block> guardedBy(AbstractInsnNode jump, List<List<AbstractInsnNode>> branches, Body body) {
+        List<AbstractInsnNode> test = body.flow.sourcesOf(jump);
         Set<String> tested = withCallees(test, body, false).collect(Collectors.toSet());
-        int start = flow.indexOf(jump);
-        int target = flow.indexOf(jump.label);
-        if (tested.isEmpty() || target < start || test.stream().anyMatch(ValueFlow::isArgument)) {
+        if (tested.isEmpty() || test.stream().anyMatch(ValueFlow::isArgument)) {
             return Stream.empty();
         }
-        AbstractInsnNode last = jump.label.getPrevious();
-        boolean returns = last.getOpcode() >= Opcodes.IRETURN && last.getOpcode() <= Opcodes.RETURN;
-        int end = last instanceof JumpInsnNode skip ? Math.max(target, flow.indexOf(skip.label)) : target;
         boolean testSets = fields(test, body, true).findAny().isPresent();
-        return Stream.of(flow.code.subList(start, target), flow.code.subList(target, returns ? flow.code.size() : end))
-                .filter(branch -> testSets || withCallees(branch, body, true).anyMatch(tested::contains))
-                .map(branch -> block(body, branch));
+        List<AbstractInsnNode> stores = body.flow.where(each -> PUTS.contains(each.getOpcode())
+                && fields(List.of(each), body, true).anyMatch(tested::contains));
+        boolean settles = stores.size() <= 1
+                && stores.stream()
+                        .flatMap(body.flow::inputs)
+                        .noneMatch(value -> value.getOpcode() >= Opcodes.IADD && value.getOpcode() <= Opcodes.LXOR);
+        return branches.stream()
+                .filter(branch -> testSets
+                        || withCallees(branch, body, true).anyMatch(tested::contains)
+                        || stores.stream().flatMap(body.flow::inputs).anyMatch(branch::contains))
+                .map(branch -> block(body, branch, implementationsIn(branch), settles));
     }
 
-    private Block block(Body body, List<AbstractInsnNode> code) {
-        Set<SourceSite> sites = code.stream().map(ValueFlow::siteOf).collect(Collectors.toSet());
+    private List<String> implementationsIn(List<AbstractInsnNode> code) {
+        return code.stream()
+                .map(each -> implementations.getOrDefault(ValueFlow.siteOf(each).callee(), List.of()))
+                .filter(names -> names.size() == 1)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** @param entered further methods that run whenever it does */
+    private Block block(Body body, List<AbstractInsnNode> code, List<String> entered, boolean settles) {
+        Set<SourceSite> sites = Stream.concat(
+                        code.stream().map(ValueFlow::siteOf),
+                        entered.stream().map(name -> new SourceSite("", 0, "", name)))
+                .collect(Collectors.toSet());
         Set<SourceSite> outsideLoops = new HashSet<>(sites);
         code.stream()
                 .filter(each -> body.flow.loopsAround(each).anyMatch(loop -> code.contains(loop.get(0))))
                 .forEach(each -> outsideLoops.remove(ValueFlow.siteOf(each)));
         Set<String> reached = ValueFlow.closure(
-                callees(code).toList(), name -> bodies(Stream.of(name)).flatMap(callee -> callees(callee.flow.code)));
-        return new Block(body.method, sites, outsideLoops, reached);
+                Stream.concat(entered.stream(), callees(code)).toList(),
+                name -> bodies(Stream.of(name)).flatMap(callee -> callees(callee.flow.code)));
+        List<AbstractInsnNode> loops = Stream.concat(Stream.of(body), bodies(Stream.of(body.method)))
+                .flatMap(each -> each.flow.where(each.flow::jumpsBack).stream())
+                .toList();
+        return new Block(
+                body.method, sites, outsideLoops, reached, settles, !loops.isEmpty() && code.containsAll(loops));
     }
 
     /** The fields that some code and its direct callees access in one way. */
@@ -123,10 +170,11 @@ public final class LazyInitialisers {
         return names.flatMap(name -> methods.getOrDefault(name, List.of()).stream());
     }
 
-    private static Stream<String> callees(List<AbstractInsnNode> code) {
+    private Stream<String> callees(List<AbstractInsnNode> code) {
         return code.stream().mapMulti((each, names) -> {
             if (each instanceof MethodInsnNode call) {
-                names.accept(nameOf(call.owner, call.name));
+                String name = nameOf(call.owner, call.name);
+                implementations.getOrDefault(name, List.of(name)).forEach(names);
             } else if (each instanceof InvokeDynamicInsnNode call
                     && call.bsmArgs.length > 1
                     && call.bsmArgs[1] instanceof Handle lambda) {

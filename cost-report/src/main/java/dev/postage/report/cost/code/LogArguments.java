@@ -15,7 +15,11 @@ import org.objectweb.asm.tree.MethodNode;
 /** Finds the calls whose results go to a logger and nowhere else. */
 public final class LogArguments {
     private static final String COMMAND = "(add|put|set|remove|poll|take|pop|next|read|save|store|insert|update|delete"
-            + "|execute|run|send|publish|submit|process|handle|increment|getAnd|getLog(ger)?)([A-Z].*)?";
+            + "|execute|run|send|publish|submit|process|handle|increment|reserve|register|flush|commit|drain"
+            + "|getAnd|getLog(ger)?)([A-Z].*)?";
+
+    private static final String MUTATOR =
+            "(add|put|set|remove|clear|poll|save|insert|update|delete|send|increment|getAnd)([A-Z].*)?";
 
     private LogArguments() {}
 
@@ -30,6 +34,26 @@ public final class LogArguments {
         }
         found.removeAll(others);
         return found;
+    }
+
+    /** Whether a method sets a field that outlives it, or adds to or takes from an object in one. */
+    public static boolean changesState(MethodNode method) {
+        ValueFlow flow = new ValueFlow(method);
+        return !method.name.equals("<init>")
+                && flow.code.stream().anyMatch(each -> {
+                    boolean writes = each.getOpcode() == Opcodes.PUTFIELD
+                            || (each instanceof MethodInsnNode call
+                                    && call.name.matches(MUTATOR)
+                                    && !call.owner.startsWith("java/math/")
+                                    && call.getOpcode() != Opcodes.INVOKESTATIC);
+                    return each.getOpcode() == Opcodes.PUTSTATIC
+                            || (writes && flow.operand(each, 0).stream().anyMatch(LogArguments::outlivesCall));
+                });
+    }
+
+    /** The same for any method of a class with this name. */
+    public static boolean changesState(CompiledClass type, String name) {
+        return type.parse().methods.stream().anyMatch(method -> method.name.equals(name) && changesState(method));
     }
 
     private static Set<AbstractInsnNode> onlyFor(List<AbstractInsnNode> logs, ValueFlow flow) {
@@ -58,6 +82,10 @@ public final class LogArguments {
             boolean text = call.desc.endsWith("/String;") || call.owner.matches("java/(lang/StringB|util/stream/).*");
             return call.name.matches(COMMAND) || (next >= Opcodes.ISTORE && next <= Opcodes.ASTORE && !text);
         }
+        return outlivesCall(each);
+    }
+
+    private static boolean outlivesCall(AbstractInsnNode each) {
         return Set.of(Opcodes.NOP, Opcodes.GETFIELD, Opcodes.GETSTATIC).contains(each.getOpcode());
     }
 }

@@ -10,14 +10,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
@@ -58,6 +62,41 @@ final class ValueFlow extends SourceInterpreter {
                 .skip(indexOf(inner))
                 .filter(each -> each instanceof JumpInsnNode jump && indexOf(jump.label) <= indexOf(inner))
                 .map(jump -> code.subList(indexOf(((JumpInsnNode) jump).label), indexOf(jump)));
+    }
+
+    /** An instruction, and all that its operands were computed from. */
+    List<AbstractInsnNode> sourcesOf(AbstractInsnNode user) {
+        return List.copyOf(closure(Set.of(user), this::inputs));
+    }
+
+    boolean jumpsBack(AbstractInsnNode each) {
+        return each instanceof JumpInsnNode jump && indexOf(jump.label) < indexOf(jump);
+    }
+
+    /** The branches of an {@code if}, or the cases of a {@code switch}; none for other instructions. */
+    List<List<AbstractInsnNode>> branchesOf(AbstractInsnNode each) {
+        if (each instanceof TableSwitchInsnNode table) {
+            return cases(table.labels, table.dflt);
+        } else if (each instanceof LookupSwitchInsnNode lookup) {
+            return cases(lookup.labels, lookup.dflt);
+        } else if (each instanceof JumpInsnNode jump && !jumpsBack(jump)) {
+            int target = indexOf(jump.label);
+            AbstractInsnNode last = jump.label.getPrevious();
+            boolean returns = last.getOpcode() >= IRETURN && last.getOpcode() <= RETURN;
+            int end = last instanceof JumpInsnNode skip ? Math.max(target, indexOf(skip.label)) : target;
+            return List.of(code.subList(indexOf(jump), target), code.subList(target, returns ? code.size() : end));
+        }
+        return List.of();
+    }
+
+    private List<List<AbstractInsnNode>> cases(List<LabelNode> labels, LabelNode otherwise) {
+        int[] starts = Stream.concat(labels.stream(), Stream.of(otherwise))
+                .mapToInt(this::indexOf)
+                .sorted()
+                .toArray();
+        return IntStream.range(1, starts.length)
+                .mapToObj(i -> code.subList(starts[i - 1], starts[i]))
+                .toList();
     }
 
     static boolean isArgument(AbstractInsnNode value) {

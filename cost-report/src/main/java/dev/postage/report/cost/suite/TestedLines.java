@@ -2,7 +2,9 @@ package dev.postage.report.cost.suite;
 
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
+import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.code.LazyInitialisers;
 import dev.postage.report.cost.code.LogArguments;
@@ -48,6 +50,8 @@ public final class TestedLines {
     private final Map<MethodKey, Set<Object>> oneTime = new HashMap<>();
 
     private final Map<String, List<Entry>> byName;
+    private final List<RepeatedCall> samples;
+    private final Map<String, CompiledClass> classes = new HashMap<>();
     private final Map<MethodKey, MethodCode> main = new HashMap<>();
     private final Set<String> mainClasses = new HashSet<>();
     private final Map<MethodName, Entry> entries = new HashMap<>();
@@ -105,6 +109,10 @@ public final class TestedLines {
             LineCost cost, long calls, boolean wholeMethod, String topRow, long inTopRow, Optional<Integer> leadsIn) {}
 
     public TestedLines(SuiteCost suite) {
+        samples = suite.watched().stream()
+                .filter(call -> call.kind() == RepeatedCall.Kind.SAMPLE)
+                .toList();
+        suite.code().files().loaded().forEach(type -> classes.put(type.name(), type));
         suite.code().methods().stream()
                 .filter(method -> !method.ofTests() && !method.key().name().equals(MethodCode.LIBRARY))
                 .forEach(method -> main.put(method.key(), method));
@@ -142,23 +150,47 @@ public final class TestedLines {
         Stream<Long> runs = callsAt(block.outsideLoops(), all).map(call -> call.runs);
         // a callee may have other callers, so the rarest call shows how often and where the block ran
         Optional<Entry> rarest = calls.stream().min(Comparator.comparingInt(call -> call.rows.size()));
-        if (runs.min(Long::compare).orElse(0L) > jvms || rarest.stream().anyMatch(call -> call.rows.size() > jvms)) {
+        boolean ranOnce = runs.min(Long::compare).map(least -> least <= jvms).orElse(block.settles());
+        if (!ranOnce || rarest.stream().anyMatch(call -> call.rows.size() > jvms)) {
             return;
         }
-        Set<Object> work = new HashSet<>(calls);
-        for (String callee : calls.isEmpty() ? Set.<String>of() : block.reached()) {
-            work.add(callee);
-            work.addAll(byName.getOrDefault(callee, List.of()));
-        }
-        work.addAll(block.outsideLoops().equals(block.sites()) ? Set.of() : Set.of(block.method()));
+        // these were also called from elsewhere
+        List<Entry> shared = callsAt(block.outsideLoops(), all)
+                .filter(call -> call.runs > jvms)
+                .toList();
+        List<Entry> own = calls.stream()
+                .filter(call -> call.site.isPresent() || !shared.contains(call))
+                .toList();
         rarest.map(List::of).orElse(all).stream()
                 .flatMap(entry -> entry.rows.entrySet().stream())
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .map(Map.Entry::getKey)
                 .distinct()
                 .limit(jvms)
-                .map(row -> oneTime.computeIfAbsent(row, any -> new HashSet<>()))
-                .forEach(once -> once.addAll(work));
+                .forEach(row -> leaveOut(block, own, row));
+    }
+
+    /** A callee that cost much more than the block did most of its work for other callers, and stays. */
+    private void leaveOut(LazyInitialisers.Block block, List<Entry> calls, MethodKey row) {
+        Set<Object> once = oneTime.computeIfAbsent(row, any -> new HashSet<>());
+        once.addAll(calls);
+        once.addAll(block.hasAllLoops() ? Set.of(block.method()) : Set.of());
+        // the cost of a library's call leaves out the functions that it is given
+        boolean passesFunction =
+                block.sites().stream().anyMatch(site -> site.callee().equals(SourceSite.LAMBDA));
+        long cost = costIn(row, passesFunction ? methodsNamed(block.method()) : calls.stream());
+        for (String callee : calls.isEmpty() ? Set.<String>of() : block.reached()) {
+            if (methodsNamed(callee).allMatch(method -> method.rows.getOrDefault(row, 0L) <= 2 * cost)) {
+                once.add(callee);
+                once.addAll(byName.getOrDefault(callee, List.of()));
+            }
+        }
+    }
+
+    private static long costIn(MethodKey row, Stream<Entry> some) {
+        return some.distinct()
+                .mapToLong(entry -> entry.rows.getOrDefault(row, 0L))
+                .sum();
     }
 
     /** A call of the project's own method has no entry, so that method stands for it. */
@@ -308,14 +340,47 @@ public final class TestedLines {
                 Counts callee = calleesAt(site).map(entry -> entry.cost).reduce(Counts.ZERO, Counts::plus);
                 long calls = counts.extra(MethodCost.ENTRIES);
                 long mean = callee.instructions() / Math.max(1, Math.max(calls, callee.extra(MethodCost.ENTRIES)));
-                added.put(site, MethodCost.event(MethodCost.IN_CALLEE, calls * mean));
+                if (classes.containsKey(classOf(site)) && !changesState(site)) {
+                    // other callers may pass other input
+                    long each = callee.extra(MethodCost.ENTRIES) == calls
+                            ? mean
+                            : sampledCost(method.key(), site).orElse(mean);
+                    added.put(
+                            site,
+                            MethodCost.event(
+                                    MethodCost.IN_CALLEE,
+                                    Math.min(calls * each, cost.total().instructions())));
+                }
             }
         });
         added.values().removeIf(counts -> counts.extra(MethodCost.IN_CALLEE) == 0);
         return cost.plus(new MethodCost(Counts.ZERO, added));
     }
 
+    private Optional<Long> sampledCost(MethodKey caller, SourceSite site) {
+        return samples.stream()
+                .filter(sample -> sample.call().startsWith(caller.className().replace('.', '/') + "."))
+                .filter(sample -> SourceSite.in(sample.call())
+                        .map(MethodCost::lineAndCallee)
+                        .equals(Optional.of(site)))
+                .max(Comparator.comparingLong(RepeatedCall::times))
+                .map(sample -> sample.instructions() / Math.max(1, sample.times()));
+    }
+
+    private boolean changesState(SourceSite call) {
+        return LogArguments.changesState(
+                classes.get(classOf(call)), call.callee().split("#", 2)[1]);
+    }
+
+    private static String classOf(SourceSite call) {
+        return call.callee().split("#", 2)[0];
+    }
+
     private Stream<Entry> calleesAt(SourceSite site) {
-        return byName.getOrDefault(site.callee(), List.of()).stream().filter(entry -> entry.site.isEmpty());
+        return methodsNamed(site.callee());
+    }
+
+    private Stream<Entry> methodsNamed(String name) {
+        return byName.getOrDefault(name, List.of()).stream().filter(entry -> entry.site.isEmpty());
     }
 }

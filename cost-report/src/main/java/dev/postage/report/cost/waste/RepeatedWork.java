@@ -101,7 +101,7 @@ public final class RepeatedWork {
             case FILE -> call.times() > 2 && !inMain;
             case CONSTANT ->
                 !inMain && call.times() >= 2 && 2 * call.times() >= call.chances() && each >= MIN_COST_IF_DOUBTFUL;
-            case TEXT -> false;
+            case TEXT, SAMPLE -> false;
         };
     }
 
@@ -181,7 +181,8 @@ public final class RepeatedWork {
     /** Scales the sample to this many calls. */
     private static Waste describe(RepeatedCall call, long runs, long most) {
         boolean constant = isConstant(call);
-        double share = constant ? (runs - 1.0) / runs : Math.min(1, (double) call.times() / Math.max(1, call.calls()));
+        double share = Math.min(1, (double) (constant ? call.chances() : call.times()) / Math.max(1, call.calls()))
+                * (constant ? (runs - 1.0) / runs : 1);
         long saving = Math.min(Math.round(share * most), Math.round(share * runs * call.instructions() / call.times()));
         String action = Actions.describeCall(SourceSite.in(call.call()).orElseThrow());
         String first = call.other().equals(call.call())
@@ -191,7 +192,7 @@ public final class RepeatedWork {
         String problem = action
                 + switch (call.kind()) {
                     case FILE -> ", which opens the same file each time";
-                    case CONSTANT, TEXT -> ", whose input and result never varied";
+                    case CONSTANT, TEXT, SAMPLE -> ", whose input and result never varied";
                     case QUERY -> ", which repeats a query of " + first + " with the same parameters, " + often;
                     case REPEAT -> " again, with the same input and result as " + first + ", " + often;
                 };

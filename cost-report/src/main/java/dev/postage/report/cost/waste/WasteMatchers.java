@@ -164,7 +164,17 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
                 LogArguments.find(code.apply(log.method()), MethodCost.lineAndCallee(log.site())::equals, site -> site);
         return calls.stream()
                 .filter(call -> call.parent() == log.parent() && call.method().equals(log.method()))
-                .filter(call -> sites.contains(MethodCost.lineAndCallee(call.site())));
+                .filter(call -> sites.contains(MethodCost.lineAndCallee(call.site())))
+                .filter(call -> !changesState(call));
+    }
+
+    private boolean changesState(OwnCall argument) {
+        return calls.stream()
+                .filter(call -> call.caller().equals(Optional.of(argument)))
+                .map(OwnCall::method)
+                .distinct()
+                .flatMap(callee -> code.apply(callee).stream())
+                .anyMatch(LogArguments::changesState);
     }
 
     private static Counts withCallees(OwnCall call) {

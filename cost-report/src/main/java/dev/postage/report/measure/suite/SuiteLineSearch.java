@@ -60,7 +60,6 @@ public record SuiteLineSearch(
                         || MIN_SHARE * waste.line().counts().instructions() >= total)
                 .map(waste -> waste.with(waste.line().counts().retaining(MethodCost.OPERATIONS)))
                 .sorted(Comparator.comparingLong(waste -> -waste.line().counts().instructions()))
-                .limit(MAX_LINES)
                 .toList();
         Set<String> advised =
                 advice.stream().map(waste -> waste.line().position()).collect(Collectors.toSet());

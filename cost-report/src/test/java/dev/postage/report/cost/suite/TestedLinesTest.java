@@ -46,6 +46,11 @@ final class TestedLinesTest {
     if (map.isEmpty()) map.put(1, build());           | 1 | 2 | false
     if (done.compareAndSet(false, true)) build();     | 1 | 2 | false
     map.computeIfAbsent(1, key -> build());           | 1 | 2 | false
+    kept = kept == null ? build() : kept;             | 1 | 2 | false
+    switch (state) { case 0: build(); state = 1; }    | 1 | 2 | false
+    kept = Optional.ofNullable(kept).orElseGet(this::build); | 1 | 2 | false
+    Optional.ofNullable(kept).orElseGet(this::build); | 1 | 2 | true
+    if (kept == null) kept = ready() + build(); build(); | 9 | 2 | true
     if (kept == null) kept = build();                 | 1 | 1 | true
     if (kept == null) kept = build(); kept = null;    | 9 | 2 | true
     if (kept == null) build();                        | 1 | 2 | true
@@ -117,7 +122,7 @@ final class TestedLinesTest {
     private TestedLines count(String body, int jvms) throws IOException {
         String source = "import java.util.*; class Till { static Object kept; static Map<Integer, String> map;"
                 + " static java.util.concurrent.atomic.AtomicBoolean done; java.util.logging.Logger log; Object own;"
-                + " boolean ready() { return kept != null; } String build() { return null; }"
+                + " static int state; boolean ready() { return kept != null; } String build() { return null; }"
                 + " void run() {" + body + "} }";
         byte[] bytes = Sources.classFiles(folder, "Till", source).get(0);
         classes = List.of(CompiledClass.of(bytes, false).orElseThrow());
