@@ -155,7 +155,7 @@ final class ScaffoldingIT {
                 .get(0);
     }
 
-    /** Asking takes 3 instructions, the real answer 2, the constructor 4, and a proxy of the JDK 9. */
+    /** Asking takes 3 instructions, the real answer 2, the constructor 4, and the proxy of an interface 9. */
     @ParameterizedTest
     @CsvSource({
         "real, 9",
@@ -169,10 +169,10 @@ final class ScaffoldingIT {
         "easyMockClass, 3",
         "easyMockInterface, 12",
         "mockKClass, 3",
-        "mockKInterface, 3",
+        "mockKInterface, 12",
         "mockKSpy, 9",
         "spockClass, 3",
-        "spockInterface, 3",
+        "spockInterface, 12",
         "spockSpy, 5",
         "prints, 4"
     })

@@ -69,7 +69,7 @@ final class SuiteIoGateIT {
                 .containsOnly("Archive.scans", "Archive.readsHeaders", "Archive.looksUp", "Archive.parses");
         // the class file takes one more read than the table
         assertThat(Files.readString(folder.resolve("baselines/new.tests")))
-                .containsPattern("scenario Archive.starts.* one-time .* file.reads 100001\n");
+                .containsPattern("scenario Archive.starts.* one-time .* file.reads 100001 \\| scaffolding ");
     }
 
     @Test

@@ -107,7 +107,7 @@ final class LinesIT {
                         "Shop$Parcel.<init>" + at("constructor") + "allocates byte[]",
                         "Shop.loop" + at("loop") + "makes other lines run more often",
                         "Shop.twice" + at("twice") + "calls Shop.label",
-                        "Shop.<clinit>" + at("proxied") + "allocates int[]",
+                        "Shop.lambda$static" + at("proxied") + "allocates int[]",
                         "Shop.write" + at("flush") + "calls OutputStream.flush",
                         "Shop.guarded" + at("exception") + "calls Integer.parseInt",
                         "Shop.helper" + at("helper") + "calls Shop.audit");
