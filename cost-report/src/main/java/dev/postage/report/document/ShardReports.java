@@ -162,10 +162,9 @@ public final class ShardReports {
                 .map(Shard::toString)
                 .toList();
         if (!missing.isEmpty()) {
-            throw new DocumentException(
-                    String.join(", ", missing) + (missing.size() == 1 ? " is" : " are")
-                            + " missing, so there is no verdict. Check that every job has finished,"
-                            + " and merge all their results");
+            throw new DocumentException(String.join(", ", missing) + (missing.size() == 1 ? " is" : " are")
+                    + " missing, so there is no verdict. Check that every job has finished,"
+                    + " and merge all their results");
         }
     }
 }
