@@ -15,7 +15,7 @@ assert text('till/baselines/main.tests').contains('shop.Unused')
 assert text('check.log').contains('A test costs more than its limit')
 assert text('check.log').contains("To save the baseline again, run 'mvn postage:save-test-baseline'.")
 assert text('till/baselines/main.tests').contains('gate strict')
-assert text('check.log') =~ /(30|75) % more/
+assert text('check.log') =~ /instructions .* 2,000 more/
 assert text('check.log') =~ /till \.+ FAILURE/
 assert text('check.log') =~ /shop \.+ SUCCESS/
 assert text('target/postage/report.html').contains('TillTest')
