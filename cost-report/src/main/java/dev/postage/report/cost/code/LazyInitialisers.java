@@ -24,6 +24,7 @@ import org.objectweb.asm.tree.MethodNode;
 public final class LazyInitialisers {
     private static final Set<Integer> PUTS = Set.of(Opcodes.PUTSTATIC, Opcodes.PUTFIELD);
     private static final String FILLS = "(put|add|set|load|compareAnd|getAnd).*";
+    private static final Pattern LOOK_UPS = Pattern.compile(".*(Map|Hashtable|Cache)#(get|getIfPresent|containsKey)");
     private static final Pattern MEMOISERS =
             Pattern.compile(".*(#(computeIfAbsent|updateAndGet|memoize|lazy|withInitial)|(Lazy|Memo)\\w*#(<init>|of))");
 
@@ -42,6 +43,7 @@ public final class LazyInitialisers {
      * @param reached the methods that it calls, directly or not
      * @param settles whether the code alone suggests that it runs once: it neither counts nor resets what it tests
      * @param hasAllLoops whether it has loops, and the rest of its method has none
+     * @param hasKey whether its condition looks an argument up in a map
      */
     public record Block(
             String method,
@@ -49,7 +51,14 @@ public final class LazyInitialisers {
             Set<SourceSite> outsideLoops,
             Set<String> reached,
             boolean settles,
-            boolean hasAllLoops) {}
+            boolean hasAllLoops,
+            boolean hasKey) {
+
+        private Block withKey() {
+            return new Block(
+                    method, sites, outsideLoops, reached, /* settles= */ false, hasAllLoops, /* hasKey= */ true);
+        }
+    }
 
     /** Reads the methods that ran. */
     public LazyInitialisers(List<CompiledClass> classes, Set<String> ran) {
@@ -104,7 +113,8 @@ public final class LazyInitialisers {
     private Stream<Block> guardedBy(AbstractInsnNode jump, List<List<AbstractInsnNode>> branches, Body body) {
         List<AbstractInsnNode> test = body.flow.sourcesOf(jump);
         Set<String> tested = withCallees(test, body, false).collect(Collectors.toSet());
-        if (tested.isEmpty() || test.stream().anyMatch(ValueFlow::isArgument)) {
+        boolean hasKey = test.stream().anyMatch(ValueFlow::isArgument);
+        if (tested.isEmpty() || (hasKey && test.stream().noneMatch(LazyInitialisers::looksUp))) {
             return Stream.empty();
         }
         boolean testSets = fields(test, body, true).findAny().isPresent();
@@ -118,7 +128,13 @@ public final class LazyInitialisers {
                 .filter(branch -> testSets
                         || withCallees(branch, body, true).anyMatch(tested::contains)
                         || stores.stream().flatMap(body.flow::inputs).anyMatch(branch::contains))
-                .map(branch -> block(body, branch, implementationsIn(branch), settles));
+                .map(branch -> block(body, branch, implementationsIn(branch), settles))
+                .map(block -> hasKey ? block.withKey() : block);
+    }
+
+    private static boolean looksUp(AbstractInsnNode each) {
+        return each instanceof MethodInsnNode call
+                && LOOK_UPS.matcher(call.owner + "#" + call.name).matches();
     }
 
     private List<String> implementationsIn(List<AbstractInsnNode> code) {
@@ -146,7 +162,13 @@ public final class LazyInitialisers {
                 .flatMap(each -> each.flow.where(each.flow::jumpsBack).stream())
                 .toList();
         return new Block(
-                body.method, sites, outsideLoops, reached, settles, !loops.isEmpty() && code.containsAll(loops));
+                body.method,
+                sites,
+                outsideLoops,
+                reached,
+                settles,
+                !loops.isEmpty() && code.containsAll(loops),
+                /* hasKey= */ false);
     }
 
     /** The fields that some code and its direct callees access in one way. */

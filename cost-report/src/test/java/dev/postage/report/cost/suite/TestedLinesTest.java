@@ -54,6 +54,11 @@ final class TestedLinesTest {
     if (kept == null) kept = build();                 | 1 | 1 | true
     if (kept == null) kept = build(); kept = null;    | 9 | 2 | true
     if (kept == null) build();                        | 1 | 2 | true
+    if (!map.containsKey(id)) map.put(id, build());   | 1 | 2 | false
+    var hit = map.get(id); if (hit == null) map.put(id, build()); | 1 | 2 | false
+    if (!map.containsKey(id)) map.put(id, build());   | 2 | 2 | true
+    if (!map.containsKey(id)) map.put(id, build());   | 4 | 8 | true
+    if (id > state) { build(); state = id; }          | 1 | 2 | true
     if (own == null) own = build();                   | 1 | 2 | true
     """)
     void leavesOutWhatFillsAStaticFieldOnceInEachJvm(String body, int builds, int jvms, boolean listed)
@@ -111,7 +116,7 @@ final class TestedLinesTest {
     }
 
     private List<Waste> advice(TestedLines lines) {
-        MethodKey run = new MethodKey("Till", "run", "()V");
+        MethodKey run = new MethodKey("Till", "run", "(I)V");
         var method =
                 BuiltCode.of(Map.of()).editsIn(Map.of("", classes)).methods().get(run);
         return new ChangedLineWaste(
@@ -123,11 +128,11 @@ final class TestedLinesTest {
         String source = "import java.util.*; class Till { static Object kept; static Map<Integer, String> map;"
                 + " static java.util.concurrent.atomic.AtomicBoolean done; java.util.logging.Logger log; Object own;"
                 + " static int state; boolean ready() { return kept != null; } String build() { return null; }"
-                + " void run() {" + body + "} }";
+                + " void run(int id) {" + body + "} }";
         byte[] bytes = Sources.classFiles(folder, "Till", source).get(0);
         classes = List.of(CompiledClass.of(bytes, false).orElseThrow());
         ProjectFiles files = new ProjectFiles(classes, classes, Map.of(), Set.of(), MainResources.UNKNOWN);
-        MethodKey key = new MethodKey("Till", "run", "()V");
+        MethodKey key = new MethodKey("Till", "run", "(I)V");
         MethodCode run =
                 new MethodCode(key, "Till.java", false, "", List.of(), Set.of(), Set.of(), false, Optional.empty());
         ProjectCode code = new ProjectCode(List.of(run), Map.of(), Map.of(), files);
@@ -161,7 +166,7 @@ final class TestedLinesTest {
     }
 
     private static InclusiveCost method(String name, long runs) {
-        return new InclusiveCost(new MethodName("Till", name, "()V"), runs, 10_000, 0, Map.of());
+        return new InclusiveCost(new MethodName("Till", name, "(I)V"), runs, 10_000, 0, Map.of());
     }
 
     private static InclusiveCost call(String method, long runs, long instructions) {
@@ -169,6 +174,6 @@ final class TestedLinesTest {
     }
 
     private static MethodName site(String method, String callee) {
-        return new MethodName("Till", method, new SourceSite("Till.java", 1, "", callee).appendTo("()V"));
+        return new MethodName("Till", method, new SourceSite("Till.java", 1, "", callee).appendTo("(I)V"));
     }
 }
