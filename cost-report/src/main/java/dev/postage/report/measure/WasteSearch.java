@@ -56,8 +56,7 @@ public final class WasteSearch {
                 .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))
                 .toList();
         return lines.withWaste(
-                RepeatedWork.notingOverlap(waste),
-                libraries.hotSpots(cost.figures().messages()));
+                repeats.notingOverlap(waste), libraries.hotSpots(cost.figures().messages()));
     }
 
     /** The comment is at the end of the line, or has the line above to itself. */

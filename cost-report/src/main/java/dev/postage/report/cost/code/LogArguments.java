@@ -80,7 +80,8 @@ public final class LogArguments {
             AbstractInsnNode result = call.getNext().getOpcode() == Opcodes.CHECKCAST ? call.getNext() : call;
             int next = result.getNext().getOpcode();
             boolean text = call.desc.endsWith("/String;") || call.owner.matches("java/(lang/StringB|util/stream/).*");
-            return call.name.matches(COMMAND) || (next >= Opcodes.ISTORE && next <= Opcodes.ASTORE && !text);
+            boolean command = call.name.matches(COMMAND) && !call.owner.endsWith("/LoggingEventBuilder");
+            return command || (next >= Opcodes.ISTORE && next <= Opcodes.ASTORE && !text);
         }
         return outlivesCall(each);
     }

@@ -140,15 +140,25 @@ public final class RepeatedWork {
     }
 
     /** A repeated call may lead to lines with advice of their own, whose savings must not be added to its own. */
-    public static List<Waste> notingOverlap(List<Waste> all) {
+    public List<Waste> notingOverlap(List<Waste> all) {
         boolean others = all.stream()
                 .anyMatch(waste -> waste.hasKnownSaving() && !waste.rule().equals(RULE));
         return all.stream()
-                .map(waste -> others && waste.hasKnownSaving() && waste.rule().equals(RULE)
-                        ? new Waste(
-                                RULE, waste.line(), waste.remedy() + " That overlaps with any advice inside the call.")
-                        : waste)
+                .map(waste ->
+                        others && waste.hasKnownSaving() && waste.rule().equals(RULE) && mayReachAdvice(waste.line())
+                                ? new Waste(
+                                        RULE,
+                                        waste.line(),
+                                        waste.remedy() + " That overlaps with any advice inside the call.")
+                                : waste)
                 .toList();
+    }
+
+    /** The JDK's own code gets no advice, but a stream runs the project's functions. */
+    private boolean mayReachAdvice(LineCost line) {
+        return findings.keySet().stream()
+                .filter(site -> site.line() == line.line() && site.file().equals(line.file()))
+                .anyMatch(site -> !site.callee().matches("java\\.(?!util\\.(stream|function)\\.).*"));
     }
 
     /** Other advice on the same line says more, and has the same saving. */

@@ -39,8 +39,8 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
     private static final Pattern THROWABLE = Pattern.compile(".*(Exception|Error|Throwable)");
     private static final Pattern FACTORY_SETTING = Pattern.compile(".*Factory#set.+");
     private static final Pattern BATCH = Pattern.compile(".*#(.*[bB]atch.*|flush|next)");
-    static final Pattern LOGGING =
-            Pattern.compile(".*Log(ger)?(Adapter)?#(trace|debug|info|warn|fine|finer|finest|config|log)[fv]?");
+    static final Pattern LOGGING = Pattern.compile(
+            ".*(Log(ger)?(Adapter)?|Log(gingEvent)?Builder)#(trace|debug|info|warn|fine|finer|finest|config|log)[fv]?");
     private static final Pattern FORMATTING =
             Pattern.compile("concat|StringBu(ild|ff)er#.*|String#(valueOf|format|formatted)");
     private static final Pattern RAW_IO =

@@ -54,7 +54,8 @@ public record SuiteLineSearch(
                 .limit(MAX_LINES)
                 .map(line -> line.cost().position())
                 .collect(Collectors.toSet());
-        List<Waste> advice = advice(suite, tested, all)
+        RepeatedWork repeats = new RepeatedWork(suite.watched());
+        List<Waste> advice = advice(suite, tested, all, repeats)
                 .filter(waste -> !waste.hasKnownSaving()
                         || leading.contains(waste.line().position())
                         || MIN_SHARE * waste.line().counts().instructions() >= total)
@@ -77,18 +78,17 @@ public record SuiteLineSearch(
                 .distinct()
                 .limit(MAX_METHODS)
                 .toList();
-        return new SuiteLineCosts(total, shown, RepeatedWork.notingOverlap(advice), methods);
+        return new SuiteLineCosts(total, shown, repeats.notingOverlap(advice), methods);
     }
 
     /** Compared with an empty project, every line is a changed one. */
-    private Stream<Waste> advice(SuiteCost suite, TestedLines tested, List<Line> lines) {
+    private Stream<Waste> advice(SuiteCost suite, TestedLines tested, List<Line> lines, RepeatedWork repeats) {
         Map<MethodKey, MethodCost> costs = tested.methods();
         Set<String> classes =
                 lines.stream().map(line -> line.cost().className()).collect(Collectors.toSet());
         List<CompiledClass> compiled = suite.code().files().loaded().stream()
                 .filter(type -> classes.contains(type.name()))
                 .toList();
-        RepeatedWork repeats = new RepeatedWork(suite.watched());
         return BuiltCode.of(Map.of()).editsIn(Map.of("", compiled)).methods().values().stream()
                 .filter(method ->
                         costs.getOrDefault(method.key(), MethodCost.NONE).calls() > 0)

@@ -77,7 +77,7 @@ final class ShardsTest {
     }
 
     @Test
-    void aNewFailureCountsInAShardWhoseOtherTestsNeverStart() throws Exception {
+    void reportsANewFailureInAShardWithoutCounts() throws Exception {
         Map<String, String> script = Map.of("base", "b fails lost", "now", "b fails lost; c fails lost");
         ReportDocument second = new ScriptedBuilds(folder, script).compare(Shard.parse("2/2"));
         ReportDocument merged = merge(List.of(withOneTest("commit", "2").get(0), second));

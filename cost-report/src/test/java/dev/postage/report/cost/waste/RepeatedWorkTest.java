@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,22 @@ final class RepeatedWorkTest {
         assertThat(find(Counts.ZERO, inner)).hasSize(1);
         assertThat(find(Counts.ZERO, inner, new RepeatedCall(inner.kind(), outer, "", 9, 9, 8, 17_000)))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app.Frame#valid, true", "java.util.stream.Stream#toList, true", "java.lang.String#split, false"})
+    void notesAnOverlapOnlyIfTheCallCanLeadToOtherAdvice(String callee, boolean overlaps) {
+        String name = nameOf(new SourceSite("Frame.java", 7, "", callee));
+        RepeatedWork work =
+                new RepeatedWork(List.of(new RepeatedCall(RepeatedCall.Kind.REPEAT, name, "", 9, 9, 9, 18_000)));
+        LineCost line = new LineCost("app.Frame", "kind", "Frame.java", 7, "", new Counts(9, 0, 0), Optional.empty());
+        Waste repeat = new Waste(RepeatedWork.RULE, line, "Compute it once.");
+        Waste other = new Waste(WasteRule.REBUILT_OBJECT.id(), line, "Keep it.");
+
+        assertThat(work.notingOverlap(List.of(repeat))).containsExactly(repeat);
+        assertThat(work.notingOverlap(List.of(repeat, other)))
+                .map(waste -> waste.remedy().contains("overlaps"))
+                .containsExactly(overlaps, false);
     }
 
     private static String nameOf(SourceSite site) {

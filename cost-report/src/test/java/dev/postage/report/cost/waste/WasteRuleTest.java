@@ -87,6 +87,22 @@ final class WasteRuleTest {
         assertFinds(WasteRule.UNUSED_LOG_MESSAGE, findings);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    .log(render());                            | 2   | 1
+    .addArgument(render()).log("{}");          | 2   | 1
+    .setMessage(render()).log();               | 2   | 1
+    .addArgument(render()).log("{}");          | 200 | 0
+    .addArgument(set.add(render())).log("{}"); | 2   | 0
+    """)
+    void findsAnArgumentOfADisabledFluentLogger(String body, long logging, int findings) throws IOException {
+        compile("fluent.atDebug()" + body);
+        call("Till#render", 10, work(9000));
+        call("org.slf4j.spi.LoggingEventBuilder#log", 10, work(10 * logging));
+
+        assertFinds(WasteRule.UNUSED_LOG_MESSAGE, findings);
+    }
+
     @Test
     void givesNoSecondAdviceWithinALogArgument() throws IOException {
         compile("log.fine(new java.text.SimpleDateFormat().format(7));");
@@ -139,8 +155,9 @@ final class WasteRuleTest {
 
     private void compile(String body) throws IOException {
         String source = "import java.util.*; abstract class Till { java.util.logging.Logger log; List<String> list;"
-                + " Set<String> set; abstract String render(); void run() {" + body + "} }";
-        Path classes = Sources.compile(folder.resolve("classes"), folder.toString(), Map.of("Till", source));
+                + " org.slf4j.Logger fluent; Set<String> set; abstract String render(); void run() {" + body + "} }";
+        Path classes = Sources.compile(
+                folder.resolve("classes"), System.getProperty("java.class.path"), Map.of("Till", source));
         code = new ClassFiles(List.of(classes)).codeOf(new MethodKey("Till", "run", "()V"));
     }
 
