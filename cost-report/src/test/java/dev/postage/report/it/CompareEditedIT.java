@@ -7,9 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code postage compare} runs the base's version of an edited test on the new code. */
 @Tag("ci")
@@ -43,9 +42,17 @@ final class CompareEditedIT {
     }
     """;
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theSameTestDecidesAndNoRemovedTestRuns(boolean maven, @TempDir Path folder) throws Exception {
+    @Test
+    void mavenRunsTheBasesTestsExceptThoseRemoved(@TempDir Path folder) throws Exception {
+        compareEditedTests(/* maven= */ true, folder);
+    }
+
+    @Test
+    void gradleRunsTheBasesTestsExceptThoseRemoved(@TempDir Path folder) throws Exception {
+        compareEditedTests(/* maven= */ false, folder);
+    }
+
+    private static void compareEditedTests(boolean maven, Path folder) throws Exception {
         ShopProject shop = new ShopProject(folder);
         Path marks = Files.createDirectory(folder.resolve("marks"));
         shop.build(maven, "");
