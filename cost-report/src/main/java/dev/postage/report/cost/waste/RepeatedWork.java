@@ -209,11 +209,20 @@ public final class RepeatedWork {
         return new Waste(
                 RULE,
                 placeOf(call.call()).orElseThrow().with(problem, new Counts(saving, 0, 0), Optional.empty()),
-                call.kind() == RepeatedCall.Kind.FILE
-                        ? "Unless it can change, parse it once, and keep the result."
-                        : constant
-                                ? "If that holds in production too, compute it once."
-                                : "Compute it once, and pass the result on.");
+                remedy(call));
+    }
+
+    private static String remedy(RepeatedCall call) {
+        return switch (call.kind()) {
+            case FILE -> "Unless it can change, parse it once, and keep the result.";
+            case REPEAT, QUERY -> "Compute it once, and pass the result on.";
+            case CONSTANT, TEXT, SAMPLE ->
+                SourceSite.in(call.call())
+                        .flatMap(site -> Reusable.builtIn(site.callee()))
+                        .filter(Reusable::isForOneThread)
+                        .map(Reusable::remedy)
+                        .orElse("If that holds in production too, compute it once.");
+        };
     }
 
     /** Tells whether the pattern of a rebuilt object varies. */

@@ -146,6 +146,10 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
         return remedy.equals(KEEP_PATTERN) || problem.contains("Format");
     }
 
+    boolean isForOneThread() {
+        return remedy.equals(PER_THREAD);
+    }
+
     /** Its remedy once it is known whether that pattern varies. */
     String remedy(boolean varies) {
         if (varies) {

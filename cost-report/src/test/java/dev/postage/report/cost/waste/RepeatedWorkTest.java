@@ -83,15 +83,31 @@ final class RepeatedWorkTest {
                 .containsExactly(overlaps, false);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "javax.xml.transform.TransformerFactory#newInstance, for each thread",
+        "java.util.regex.Pattern#compile, compute it once"
+    })
+    void saysIfThreadsCannotShareAConstantObject(String callee, String remedy) {
+        String name = nameOf(new SourceSite("Frame.java", 7, "", callee));
+
+        assertThat(find(Counts.ZERO, new RepeatedCall(RepeatedCall.Kind.CONSTANT, name, "", 9, 9, 8, 16_000)))
+                .map(Waste::remedy)
+                .singleElement()
+                .asString()
+                .contains(remedy);
+    }
+
     private static String nameOf(SourceSite site) {
         return InclusiveCost.join("app/Frame", "kind", site.appendTo("()Z"));
     }
 
     private static List<Waste> find(Counts output, RepeatedCall... calls) {
+        SourceSite site = SourceSite.in(calls[0].call()).orElseThrow();
         String entry = Stream.of(calls).map(RepeatedCall::line).collect(Collectors.joining());
         CallTree tree = new CallTree(List.of(
                 new CallTree.Call(
-                        -1, new MethodKey("app.Frame", "kind", SITE.appendTo("()V")), new Counts(1_000, 0, 0)),
+                        -1, new MethodKey("app.Frame", "kind", site.appendTo("()V")), new Counts(1_000, 0, 0)),
                 new CallTree.Call(
                         0, new MethodKey("app.Frame", "valid", "()Z"), output.plus(new Counts(1_999_000, 0, 0)))));
         return new RepeatedWork(RepeatedCall.in(Map.of(RepeatedCall.ENTRY, entry)))
