@@ -21,6 +21,8 @@ public final class LogArguments {
     private static final String MUTATOR =
             "(add|put|set|remove|clear|poll|save|insert|update|delete|send|increment|getAnd)([A-Z].*)?";
 
+    private static final String EVENT_BUILDER = "org/slf4j/spi/LoggingEventBuilder";
+
     private LogArguments() {}
 
     /** The keys of the calls that only serve these loggers. A key that another call has too is left out. */
@@ -71,7 +73,10 @@ public final class LogArguments {
 
     private static boolean fillsOperand(AbstractInsnNode each) {
         return each.getOpcode() == Opcodes.AASTORE
-                || (each instanceof MethodInsnNode call && (call.name.equals("<init>") || call.name.equals("append")));
+                || (each instanceof MethodInsnNode call
+                        && (call.name.equals("<init>")
+                                || call.name.equals("append")
+                                || call.owner.equals(EVENT_BUILDER)));
     }
 
     /** A statement of its own is there for its effect, unless it makes text. Parameters and fields outlive the call. */
@@ -80,8 +85,8 @@ public final class LogArguments {
             AbstractInsnNode result = call.getNext().getOpcode() == Opcodes.CHECKCAST ? call.getNext() : call;
             int next = result.getNext().getOpcode();
             boolean text = call.desc.endsWith("/String;") || call.owner.matches("java/(lang/StringB|util/stream/).*");
-            boolean command = call.name.matches(COMMAND) && !call.owner.endsWith("/LoggingEventBuilder");
-            return command || (next >= Opcodes.ISTORE && next <= Opcodes.ASTORE && !text);
+            boolean stored = next >= Opcodes.ISTORE && next <= Opcodes.ASTORE;
+            return !call.desc.endsWith(EVENT_BUILDER + ";") && (call.name.matches(COMMAND) || (stored && !text));
         }
         return outlivesCall(each);
     }

@@ -89,14 +89,16 @@ final class WasteRuleTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-    .log(render());                            | 2   | 1
-    .addArgument(render()).log("{}");          | 2   | 1
-    .setMessage(render()).log();               | 2   | 1
-    .addArgument(render()).log("{}");          | 200 | 0
-    .addArgument(set.add(render())).log("{}"); | 2   | 0
+    event.log(render());                            | 2   | 1
+    event.addArgument(render()).log("{}");          | 2   | 1
+    event.setMessage(render()).log();               | 2   | 1
+    event.addArgument(render()); event.log();       | 2   | 1
+    var next = event.addArgument(render()); next.log(); | 2 | 1
+    event.addArgument(render()).log("{}");          | 200 | 0
+    event.addArgument(set.add(render())).log("{}"); | 2   | 0
     """)
     void findsAnArgumentOfADisabledFluentLogger(String body, long logging, int findings) throws IOException {
-        compile("fluent.atDebug()" + body);
+        compile("var event = fluent.atDebug();" + body);
         call("Till#render", 10, work(9000));
         call("org.slf4j.spi.LoggingEventBuilder#log", 10, work(10 * logging));
 
