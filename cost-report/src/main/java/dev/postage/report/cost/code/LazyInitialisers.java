@@ -24,7 +24,6 @@ import org.objectweb.asm.tree.MethodNode;
 public final class LazyInitialisers {
     private static final Set<Integer> PUTS = Set.of(Opcodes.PUTSTATIC, Opcodes.PUTFIELD);
     private static final String FILLS = "(put|add|set|load|compareAnd|getAnd).*";
-    private static final Pattern LOOK_UPS = Pattern.compile(".*(Map|Hashtable|Cache)#(get|getIfPresent|containsKey)");
     private static final Pattern MEMOISERS =
             Pattern.compile(".*(#(computeIfAbsent|updateAndGet|memoize|lazy|withInitial)|(Lazy|Memo)\\w*#(<init>|of))");
 
@@ -43,7 +42,8 @@ public final class LazyInitialisers {
      * @param reached the methods that it calls, directly or not
      * @param settles whether the code alone suggests that it runs once: it neither counts nor resets what it tests
      * @param hasAllLoops whether it has loops, and the rest of its method has none
-     * @param hasKey whether its condition looks an argument up in a map
+     * @param mostRuns how often one run can make each call, except those in loops or that other code on the line makes too
+     * @param lookUps the calls with which its condition looks for an argument in a cache; empty if it uses no argument
      */
     public record Block(
             String method,
@@ -52,11 +52,11 @@ public final class LazyInitialisers {
             Set<String> reached,
             boolean settles,
             boolean hasAllLoops,
-            boolean hasKey) {
+            Map<SourceSite, Long> mostRuns,
+            Set<SourceSite> lookUps) {
 
-        private Block withKey() {
-            return new Block(
-                    method, sites, outsideLoops, reached, /* settles= */ false, hasAllLoops, /* hasKey= */ true);
+        private Block after(Set<SourceSite> calls) {
+            return new Block(method, sites, outsideLoops, reached, settles, hasAllLoops, mostRuns, calls);
         }
     }
 
@@ -114,7 +114,7 @@ public final class LazyInitialisers {
         List<AbstractInsnNode> test = body.flow.sourcesOf(jump);
         Set<String> tested = withCallees(test, body, false).collect(Collectors.toSet());
         boolean hasKey = test.stream().anyMatch(ValueFlow::isArgument);
-        if (tested.isEmpty() || (hasKey && test.stream().noneMatch(LazyInitialisers::looksUp))) {
+        if (tested.isEmpty()) {
             return Stream.empty();
         }
         boolean testSets = fields(test, body, true).findAny().isPresent();
@@ -124,17 +124,12 @@ public final class LazyInitialisers {
                 && stores.stream()
                         .flatMap(body.flow::inputs)
                         .noneMatch(value -> value.getOpcode() >= Opcodes.IADD && value.getOpcode() <= Opcodes.LXOR);
-        return branches.stream()
+        return (hasKey ? CacheLookUps.missOf(jump, body.flow).stream() : branches.stream())
                 .filter(branch -> testSets
                         || withCallees(branch, body, true).anyMatch(tested::contains)
                         || stores.stream().flatMap(body.flow::inputs).anyMatch(branch::contains))
                 .map(branch -> block(body, branch, implementationsIn(branch), settles))
-                .map(block -> hasKey ? block.withKey() : block);
-    }
-
-    private static boolean looksUp(AbstractInsnNode each) {
-        return each instanceof MethodInsnNode call
-                && LOOK_UPS.matcher(call.owner + "#" + call.name).matches();
+                .map(block -> hasKey ? block.after(CacheLookUps.sitesIn(test)) : block);
     }
 
     private List<String> implementationsIn(List<AbstractInsnNode> code) {
@@ -168,7 +163,23 @@ public final class LazyInitialisers {
                 reached,
                 settles,
                 !loops.isEmpty() && code.containsAll(loops),
-                /* hasKey= */ false);
+                mostRuns(body, code, outsideLoops),
+                Set.of());
+    }
+
+    private static Map<SourceSite, Long> mostRuns(
+            Body body, List<AbstractInsnNode> code, Set<SourceSite> outsideLoops) {
+        Map<SourceSite, Long> inMethod = countSites(body.flow.code);
+        Map<SourceSite, Long> runs = countSites(code);
+        runs.keySet().retainAll(outsideLoops);
+        runs.entrySet().retainAll(inMethod.entrySet());
+        return runs;
+    }
+
+    private static Map<SourceSite, Long> countSites(List<AbstractInsnNode> code) {
+        return code.stream()
+                .filter(MethodInsnNode.class::isInstance)
+                .collect(Collectors.groupingBy(ValueFlow::siteOf, HashMap::new, Collectors.counting()));
     }
 
     /** The fields that some code and its direct callees access in one way. */

@@ -33,7 +33,8 @@ final class OneTimeWork {
         this.metered = metered;
         new LazyInitialisers(suite.code().files().loaded(), metered.names())
                 .blocks()
-                .filter(block -> !block.hasKey() || isMostlySkipped(block))
+                .filter(block -> block.lookUps().isEmpty() || isMostlySkipped(block))
+                .filter(block -> !ranRepeatedly(block, suite.jvms()))
                 .forEach(block -> leaveOutIfOneTime(block, suite.jvms()));
     }
 
@@ -50,11 +51,22 @@ final class OneTimeWork {
     }
 
     private boolean isMostlySkipped(LazyInitialisers.Block block) {
-        long lookUps = metered.methodsNamed(block.method())
-                .mapToLong(method -> method.runs)
-                .sum();
-        return callsAt(block.outsideLoops(), metered.entriesOf(block.method()))
-                .anyMatch(call -> MIN_LOOK_UPS * call.runs <= lookUps);
+        List<Entry> method = metered.entriesOf(block.method());
+        long lookUps = callsAt(block.lookUps(), method)
+                .mapToLong(call -> call.runs)
+                .max()
+                .orElse(0);
+        return callsAt(block.outsideLoops(), method).anyMatch(call -> MIN_LOOK_UPS * call.runs <= lookUps);
+    }
+
+    /** Its rarest call may be in a branch of its own, so a frequent one that nothing else makes decides. */
+    private boolean ranRepeatedly(LazyInitialisers.Block block, int jvms) {
+        return metered.entriesOf(block.method()).stream()
+                .anyMatch(call -> call.site
+                        .map(MethodCost::lineAndCallee)
+                        .map(block.mostRuns()::get)
+                        .filter(most -> call.runs > most * jvms)
+                        .isPresent());
     }
 
     /** It must have run at most once in each JVM. If it makes no calls, it ran where its method cost most. */

@@ -54,10 +54,6 @@ final class TestedLinesTest {
     if (kept == null) kept = build();                 | 1 | 1 | true
     if (kept == null) kept = build(); kept = null;    | 9 | 2 | true
     if (kept == null) build();                        | 1 | 2 | true
-    if (!map.containsKey(id)) map.put(id, build());   | 1 | 2 | false
-    var hit = map.get(id); if (hit == null) map.put(id, build()); | 1 | 2 | false
-    if (!map.containsKey(id)) map.put(id, build());   | 2 | 2 | true
-    if (!map.containsKey(id)) map.put(id, build());   | 4 | 8 | true
     if (id > state) { build(); state = id; }          | 1 | 2 | true
     if (own == null) own = build();                   | 1 | 2 | true
     """)
@@ -75,6 +71,36 @@ final class TestedLinesTest {
                 .map(line -> line.cost().method())
                 .toList();
         assertThat(methods).isEqualTo(listed ? List.of("build", "run") : List.of("run"));
+    }
+
+    /** The call of {@code clear} runs once. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    if (map.get(id) == null) FILL                                      | 3  | 1  | false
+    if (map.get(id) == null) FILL                                      | 2  | 1  | true
+    if (map.get(id) == null) FILL                                      | 20 | 2  | true
+    if (map.get(id) != null) return; FILL                              | 3  | 1  | false
+    if (map.get(id) != null) FILL                                      | 3  | 1  | true
+    if (!map.containsKey(id)) FILL map.get(id);                        | 3  | 1  | false
+    if (!map.containsKey(id)) FILL                                     | 3  | 1  | true
+    if (map.containsKey(id)) FILL map.get(id);                         | 3  | 1  | true
+    if (map.get(id) == null) { if (id > 9) map.clear(); FILL }         | 20 | 20 | true
+    if (kept == null) { if (id > 9) map.clear(); FILL kept = build(); } | 20 | 20 | true
+    if (kept == null) { map.clear(); FILL FILL kept = build(); }       | 20 | 2  | false
+    """)
+    void leavesOutOnlyACacheThatIsFilledOnceAndThenUsed(String body, long lookUps, long fills, boolean listed)
+            throws IOException {
+        test(
+                method("run", 1),
+                mapCall("get", lookUps),
+                mapCall("containsKey", lookUps),
+                mapCall("clear", 1),
+                call("run", fills, 9000));
+
+        assertThat(count(body.replace("FILL", "map.put(id, \"a b\".split(\" \")[0]);"), 1)
+                        .lines())
+                .map(line -> line.cost().counts().instructions())
+                .containsExactly(listed ? 9000L : 0L);
     }
 
     @Test
@@ -171,6 +197,10 @@ final class TestedLinesTest {
 
     private static InclusiveCost call(String method, long runs, long instructions) {
         return new InclusiveCost(site(method, "java.lang.String#split"), runs, instructions, 0, Map.of());
+    }
+
+    private static InclusiveCost mapCall(String callee, long runs) {
+        return new InclusiveCost(site("run", "java.util.Map#" + callee), runs, 0, 0, Map.of());
     }
 
     private static MethodName site(String method, String callee) {
