@@ -42,7 +42,7 @@ public final class LazyInitialisers {
      * @param reached the methods that it calls, directly or not
      * @param settles whether the code alone suggests that it runs once: it neither counts nor resets what it tests
      * @param hasAllLoops whether it has loops, and the rest of its method has none
-     * @param mostRuns how often one run can make each call, except those in loops or that other code on the line makes too
+     * @param mostRuns how often one run can make each call outside loops that no other code on its line makes
      * @param lookUps the calls with which its condition looks for an argument in a cache; empty if it uses no argument
      */
     public record Block(
