@@ -7,6 +7,9 @@ inputs:
   shard:
     description: With "compare", the share of the tests that this job takes, as in 2/8. A later job with "run" set to "merge", and the same name, collects the shards and comments.
     default: ""
+  require-shards:
+    description: With "merge", whether it is an error if no shard's result has arrived, even if "run" names other files.
+    default: "false"
   working-directory:
     description: The directory to run Postage in.
     default: .
@@ -83,12 +86,13 @@ runs:
         CHECKOUT: ${{ github.action_path }}
         RUN: ${{ inputs.run }}
         SHARD: ${{ inputs.shard }}
+        REQUIRE_SHARDS: ${{ inputs.require-shards }}
         CACHE: ${{ steps.cache.outputs.folder }}
         NAME: ${{ inputs.name }}
       run: |
         [ -z "${CACHE:-}" ] || export POSTAGE_CACHE=$CACHE
         # the project's build must not see these, or they could become part of a cache key
-        export -n CHECKOUT RUN CACHE NAME SHARD
+        export -n CHECKOUT RUN CACHE NAME SHARD REQUIRE_SHARDS
         results=$RUNNER_TEMP/$NAME
         mkdir -p "$results"
         # an earlier step with this name may have passed
@@ -101,8 +105,14 @@ runs:
           # the merge writes one summary for all
           export GITHUB_STEP_SUMMARY=''
         elif [ "${words[0]}" = merge ]; then
+          given=${#words[@]}
           # a single artifact gets no folder of its own
           for file in "$results-shards"/{,*/}result.json; do [ ! -f "$file" ] || words+=("$file"); done
+          if [ "${REQUIRE_SHARDS:-false}" != false ] && [ "${#words[@]}" -eq "$given" ]; then
+            echo "::error::No shard's result has arrived. Check that the shards' jobs finished, and that they have the same 'name' as this one."
+            echo exit-code=2 >>"$GITHUB_OUTPUT"
+            exit 0
+          fi
         fi
         code=0
         # without job control, the project's tests would inherit an ignored SIGINT

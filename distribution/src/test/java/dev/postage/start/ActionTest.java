@@ -175,10 +175,20 @@ final class ActionTest {
         script("postage", "#!/bin/sh\necho \"$*\" >arguments; exit 2");
         run("mkdir -p results-shards/{a,b}; touch results-shards/{a,b}/result.json", Map.of());
 
-        assertThat(output("Measure", Map.of("RUN", "merge"))).containsEntry("exit-code", "2");
+        assertThat(output("Measure", Map.of("RUN", "merge", "REQUIRE_SHARDS", "true")))
+                .containsEntry("exit-code", "2");
         assertThat(folder.resolve("arguments"))
                 .content()
                 .endsWith("comment.md ./results-shards/a/result.json ./results-shards/b/result.json\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 0"})
+    void anotherFileDoesNotMakeUpForRequiredShards(String required, String exitCode) throws Exception {
+        script("postage", POSTAGE);
+
+        assertThat(output("Measure", Map.of("RUN", "merge\nother.json", "REQUIRE_SHARDS", required)))
+                .containsEntry("exit-code", exitCode);
     }
 
     @Test
