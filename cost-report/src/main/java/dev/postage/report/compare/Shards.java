@@ -1,5 +1,6 @@
 package dev.postage.report.compare;
 
+import dev.postage.report.compare.builds.Adjustments;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Divides the verdict of a comparison. A shard judges its own rows, and leaves to the merge whatever depends on all of
@@ -116,7 +118,16 @@ public final class Shards {
                 all.notes(),
                 ShardMethods.merge(shards, request.strict()),
                 all.benchmarksOverBudget(),
-                all.background())));
+                background(all))));
         return new Account(CommitMessages.of(request.acceptLines()).applyTo(report)).settled(request.requireChecked());
+    }
+
+    /** The shards' notes on troubleshooting differ only in their logs, so all but the first go into the details. */
+    private static List<String> background(Upgrade all) {
+        Stream<String> repeated = all.notes().stream()
+                .filter(note ->
+                        Adjustments.areDescribedIn(note) && !all.background().contains(note))
+                .skip(1);
+        return Stream.concat(all.background().stream(), repeated).toList();
     }
 }

@@ -27,6 +27,8 @@ public record Adjustments(
         List<String> rewritten) {
 
     private static final int MAX_NAMED = 3;
+    private static final String COPY =
+            "Postage builds a copy without build output and the files that Git ignores (see --include)";
 
     /** What the user should know even if all went well. */
     public List<String> notes() {
@@ -69,8 +71,13 @@ public record Adjustments(
                         + " did not run. To count them too, end the command with: -- " + words);
     }
 
+    /** Whether the note says how a build differed from the user's own. */
+    public static boolean areDescribedIn(String note) {
+        return note.startsWith(COPY);
+    }
+
     String differences() {
-        return "Postage builds a copy without build output and the files that Git ignores (see --include)"
+        return COPY
                 + (counted ? ", and runs the tests with its agent" : "")
                 + (withoutJacoco ? ", without JaCoCo" : "")
                 + (forked ? ", in a forked JVM" : "")

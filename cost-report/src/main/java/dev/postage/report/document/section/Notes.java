@@ -80,11 +80,11 @@ final class Notes {
 
     /** The notes of failed suites come first, because they may explain the failure. */
     private static List<String> ofSuites(ReportDocument report, Predicate<TestSuite> chosen) {
-        return report.suites().stream()
+        List<TestSuite> suites = report.suites().stream()
                 .filter(chosen)
                 .sorted(Comparator.comparing(suite -> suite.outcome() == ExitCode.WITHIN_LIMITS))
-                .flatMap(suite -> new SuiteWarnings(suite, report.upgrade().isPresent()).warnings().stream())
                 .toList();
+        return SuiteWarnings.ofAll(suites, report.upgrade().isPresent());
     }
 
     private static List<String> unsupportedLibraries(ReportDocument report, Measured measured) {

@@ -9,6 +9,7 @@ import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
 import dev.postage.report.document.Shard;
+import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.verdict.accept.Acceptance;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,28 @@ final class ShardsTest {
 
         assertThat(merged.failed()).extracting(ReportDocument.Failure::name).containsExactly("C.runs");
         assertThat(new Account(merged).uncheckedModules()).isEmpty();
+    }
+
+    @Test
+    void explainsOnlyOnceHowTheBuildsDiffered() throws Exception {
+        ReportDocument merged = merge(shards(
+                Map.of("base", "a=1k m0=50; b=1k m0=50", "now", "a=1k m0=50; b=1k m0=50", "broken", "base now")));
+
+        assertThat(TerminalReport.render(merged, false)).containsOnlyOnce("Postage builds a copy");
+        assertThat(merged.upgrade().orElseThrow().background())
+                .filteredOn(note -> note.contains("The log is"))
+                .hasSize(2);
+    }
+
+    @Test
+    void givesAWarningOnceForAllTheSuitesThatHaveIt() throws Exception {
+        ReportDocument report = new ScriptedBuilds(
+                        folder, Map.of("base", "a=1k m0=50", "now", "a=1k m0=50; b=1k m1=50"))
+                .checkAgainstSaved();
+
+        assertThat(TerminalReport.render(Shards.merge(new TreeMap<>(Map.of("17", report, "21", report))), false))
+                .contains("17; 21: Not in the baseline")
+                .containsOnlyOnce("Not in the baseline");
     }
 
     @Test

@@ -33,8 +33,23 @@ import java.util.stream.Collectors;
 public record SuiteWarnings(TestSuite suite, boolean upgrade) {
     private static final int MAX_NAMED = 3;
 
+    /** The warnings of these suites, in their order. Each appears once, after the labels of the suites that have it. */
+    public static List<String> ofAll(List<TestSuite> suites, boolean upgrade) {
+        Map<String, List<String>> labels = new LinkedHashMap<>();
+        for (TestSuite suite : suites) {
+            for (String note : new SuiteWarnings(suite, upgrade).warnings()) {
+                labels.computeIfAbsent(note, any -> new ArrayList<>())
+                        .addAll(suite.label().stream().toList());
+            }
+        }
+        List<String> notes = new ArrayList<>();
+        labels.forEach((note, names) ->
+                notes.add(names.isEmpty() ? note : PlainText.abridged(names, "; ", MAX_NAMED, "suite") + ": " + note));
+        return notes;
+    }
+
     /** Sentences about whatever was left out, not checked, or waived. */
-    public List<String> warnings() {
+    private List<String> warnings() {
         List<String> notes = new ArrayList<>(suite.notCompared().map(this::gaps).orElse(List.of()));
         suite.baseline().map(this::baselineWarnings).ifPresent(notes::addAll);
         notes.addAll(0, limitWarnings());
@@ -55,9 +70,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                     "In the baseline, but did not run: %s.",
                     suite.checked().absent());
         }
-        return notes.stream()
-                .map(note -> suite.label().map(label -> label + ": ").orElse("") + note)
-                .toList();
+        return notes;
     }
 
     /** The notes on waived growth. Those about a test that was not checked must survive on a full screen. */
