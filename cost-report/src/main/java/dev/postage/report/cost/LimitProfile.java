@@ -45,7 +45,7 @@ public enum LimitProfile {
             """),
 
     /** Real time can only be compared if both sides were just measured on the same machine. */
-    UPGRADE(PROGRAM, "a program that waits for answers, in postage upgrade", """
+    UPGRADE(PROGRAM, "a program that waits for answers, in postage upgrade or compare", """
             socket.micros            +100%+1000
             """),
 
