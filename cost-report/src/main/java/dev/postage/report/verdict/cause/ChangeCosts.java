@@ -82,8 +82,16 @@ final class ChangeCosts {
                 loopsLonger || costlyCall);
     }
 
+    /** The changes that {@linkplain #onlyChecks only add a check}. */
+    List<CodeChange> checksAmong(List<ChangeCost> measured) {
+        return measured.stream()
+                .filter(this::onlyChecks)
+                .map(ChangeCost::change)
+                .toList();
+    }
+
     /** Whether a method has only gained a cheap check, such as one for null, which cannot be why it costs more. */
-    boolean onlyChecks(ChangeCost cost) {
+    private boolean onlyChecks(ChangeCost cost) {
         EditedMethod edited = base instanceof BaseCommit commit
                 ? commit.edits().get(cost.change().key())
                 : null;

@@ -6,10 +6,7 @@ import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.methods.MethodCost;
-import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
@@ -24,8 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -64,7 +59,7 @@ public final class MeasuredRules implements CauseFinder {
     }
 
     /** A row with what was measured in it. */
-    private record Case(OwnGrowth row, GrowthSize size, List<ChangeCost> costs, Optional<Attribution> cause) {}
+    record Case(OwnGrowth row, GrowthSize size, List<ChangeCost> costs, Optional<Attribution> cause) {}
 
     private final SuiteChanges changes;
     private final Base base;
@@ -74,12 +69,12 @@ public final class MeasuredRules implements CauseFinder {
     private final List<OwnGrowth> unedited;
     private final MethodTotals totals;
     private final ChangeCosts costs;
-    private final Set<MethodKey> testCode;
+    private final GrowthElsewhere elsewhere;
 
     /**
      * Prepares to judge a suite, whichever limits it was checked against.
      *
-     *  @param strict whether small growth fails too
+     * @param strict whether small growth fails too
      */
     public MeasuredRules(SuiteChanges changes, JudgedSuite suite, Base base, Rerun rerun, boolean strict) {
         this.changes = changes;
@@ -92,10 +87,7 @@ public final class MeasuredRules implements CauseFinder {
                 .toList();
         this.totals = new MethodTotals(changes.baseline(), suite.cost(), unedited);
         this.costs = new ChangeCosts(changes, suite.cost(), base, totals);
-        this.testCode = suite.cost().code().methods().stream()
-                .filter(MethodCode::ofTests)
-                .map(MethodCode::key)
-                .collect(Collectors.toSet());
+        this.elsewhere = new GrowthElsewhere(changes, costs, suite.cost(), rerun, strict);
     }
 
     @Override
@@ -181,29 +173,10 @@ public final class MeasuredRules implements CauseFinder {
     /** The measured changes, without those that only add a check, as long as any other change is linked to the row. */
     private List<ChangeCost> withoutChecks(OwnGrowth row) {
         List<ChangeCost> all = costs.in(row);
-        List<CodeChange> checks = checksAmong(all);
+        List<CodeChange> checks = costs.checksAmong(all);
         return checks.containsAll(changes.suspectsOf(row, false))
                 ? all
                 : all.stream().filter(cost -> !checks.contains(cost.change())).toList();
-    }
-
-    private List<CodeChange> checksAmong(List<ChangeCost> measured) {
-        return measured.stream()
-                .filter(costs::onlyChecks)
-                .map(ChangeCost::change)
-                .toList();
-    }
-
-    /** Names the first of the suspects, none of which is known to account for the growth. */
-    private Optional<Decision> blameLikeliest(Case measured, List<CodeChange> suspects) {
-        return Decision.fail(suspects.stream()
-                .findFirst()
-                .map(cause -> new Attribution(
-                        cause,
-                        false,
-                        GrowthShares.contributors(
-                                measured.row(), measured.costs(), cause, changes.unmeasuredIn(measured.row())),
-                        suspects.subList(1, suspects.size()))));
     }
 
     private Optional<Decision> apply(Rule rule, Case measured) {
@@ -228,7 +201,7 @@ public final class MeasuredRules implements CauseFinder {
             case EVERYDAY_EDITS -> waiveIf(isEveryday(measured), Waiver.SMALL);
             case CHANGED_CODE -> measured.cause().flatMap(cause -> Decision.fail(Optional.of(cause)));
             case ELSEWHERE ->
-                base instanceof BaseCommit ? elsewhereBetweenCommits(measured) : elsewhereSinceSaving(measured);
+                base instanceof BaseCommit ? elsewhere.betweenCommits(measured) : elsewhere.sinceSaving(measured);
         };
     }
 
@@ -309,66 +282,5 @@ public final class MeasuredRules implements CauseFinder {
         return !changes.suspectsOf(measured.row(), true).isEmpty()
                 && measured.row().grown().stream()
                         .allMatch(check -> totals.isMovedWork(measured.row(), check, callsMore));
-    }
-
-    /** Until the row has been counted again, its failure is provisional. */
-    private Optional<Decision> elsewhereBetweenCommits(Case measured) {
-        OwnGrowth row = measured.row();
-        List<CodeChange> suspects = changes.suspectsOf(row, measured.size().isRepeatableIn(row)).stream()
-                .sorted(Comparator.comparing(checksAmong(costs.in(row))::contains))
-                .toList();
-        boolean unknown = changes.reach().ranUnknownCode(row, changes.baseline().code());
-        return waiveIf(suspects.isEmpty() && !unknown, Waiver.SAME_CODE)
-                .or(() -> waiveIf(measured.size() == GrowthSize.SMALL && !strict, Waiver.UNMEASURED))
-                .or(() -> waiveIf(changes.isRecompiled(row) && !mayHaveGrownInMainCode(row), Waiver.UNMEASURED))
-                .or(() -> waiveIf(rerun.missed(row.test()), Waiver.NOT_RECOUNTED))
-                .or(() -> blameLikeliest(measured, suspects));
-    }
-
-    /**
-     * A saved baseline cannot be counted again, so weak evidence needs more growth, or a second run of today's code.
-     */
-    private Optional<Decision> elsewhereSinceSaving(Case measured) {
-        OwnGrowth row = measured.row();
-        boolean striking = row.breaksLimitOnOperations() || row.largestGrowth() >= 2;
-        List<CodeChange> suspects =
-                changes.suspectsOf(row, striking && measured.size().isRepeatableIn(row));
-        if (suspects.isEmpty()) {
-            boolean unknown =
-                    changes.reach().ranUnknownCode(row, changes.baseline().code());
-            return waiveIf(true, unknown ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
-        }
-        boolean counts = measured.size() == GrowthSize.LARGE
-                ? !grewInTestCode(row)
-                : (strict && rerun.covers(row.test())) || hasUnmeasuredChange(row);
-        return waiveIf(!counts, Waiver.UNMEASURED).or(() -> blameLikeliest(measured, suspects));
-    }
-
-    /** A test that inlines a larger constant of the main code may merely build a larger input. */
-    private boolean mayHaveGrownInMainCode(OwnGrowth row) {
-        Counts main = row.test().cost().costsOf(method -> !testCode.contains(method)).values().stream()
-                .map(MethodCost::basis)
-                .reduce(Counts.ZERO, Counts::plus);
-        return row.grown().stream()
-                .anyMatch(check -> check.limit().measure().id().of(main) >= row.totalGrowth(check) / 2);
-    }
-
-    /** Whether the growth must be in the test code, because all other code costs less than half of it. */
-    private boolean grewInTestCode(OwnGrowth row) {
-        TestCost cost = row.test().cost();
-        Counts outside = cost.details().orElseThrow().uses().stream()
-                .filter(use -> testCode.contains(use.code()) && !use.scaffolding())
-                .map(TestDetails.Use::cost)
-                .reduce(cost.ownInAllRuns(), Counts::minus);
-        return row.grown().stream()
-                .allMatch(check -> check.limit().measure().id().of(outside) < row.totalGrowth(check) / 2);
-    }
-
-    /** The agent does not total the methods of a service. A new call or a uniform rise is then the only evidence. */
-    private boolean hasUnmeasuredChange(OwnGrowth row) {
-        return row.test().cost().inclusive().isEmpty()
-                && changes.ranBy(row).stream()
-                        .anyMatch(change ->
-                                change.callsMore() || row.grown().stream().anyMatch(row::cheapestGrew));
     }
 }
