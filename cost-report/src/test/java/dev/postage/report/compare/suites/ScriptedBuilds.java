@@ -1,18 +1,5 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.agent.counts.CodeCounts;
-import dev.postage.agent.counts.CountedMetric;
-import dev.postage.agent.counts.CountsWriter;
-import dev.postage.agent.counts.Coverage;
-import dev.postage.agent.counts.InclusiveCost;
-import dev.postage.agent.counts.Mark;
-import dev.postage.agent.counts.MethodCounts;
-import dev.postage.agent.counts.MethodName;
-import dev.postage.agent.counts.ProductionCounts;
-import dev.postage.agent.counts.RawCounts;
-import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.counts.Snapshot;
-import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.compare.Shards;
 import dev.postage.report.compare.builds.Adjustments;
 import dev.postage.report.compare.builds.BuildLog;
@@ -25,7 +12,6 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;
-import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.Account;
@@ -43,14 +29,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
@@ -312,113 +295,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     }
 
     private Path writeCounts(Commit commit, List<ScriptedTest> tests) throws IOException {
-        List<ScriptedTest> counted = tests.stream()
-                .filter(test -> !test.is("skipped") && !test.is("lost"))
-                .toList();
-        Map<CodeCounts.Unit, Integer> units = new LinkedHashMap<>();
-        List<CodeCounts.Point> details = counted.stream()
-                .map(test -> test.details(codeOf(commit), unit -> units.computeIfAbsent(unit, any -> units.size())))
-                .toList();
-        ProductionCounts production =
-                production(commit, counted, unit -> units.computeIfAbsent(unit, any -> units.size()));
-        CodeCounts code = new CodeCounts(
-                loaded(commit, counted),
-                List.copyOf(units.keySet()),
-                details,
-                Optional.of(codeOf(commit).resources()),
-                counted.stream().anyMatch(test -> test.is("whole")) ? Optional.empty() : Optional.of(production));
-        List<MethodName> methods = new ArrayList<>();
-        List<ThreadCounts> threads = script.containsKey("outside")
-                ? List.of(thread("main", totals(code), methods), thread("consumer", background(production), methods))
-                : List.of();
-        Path counts = Files.createTempDirectory(folder, "counts");
-        CountsWriter.write(
-                new RawCounts(
-                        new TreeMap<>(
-                                Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
-                        0,
-                        new Coverage(1, 1, 0, 0, List.of(), List.of()),
-                        methods,
-                        List.of(),
-                        List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads)),
-                        List.of(),
-                        List.of(),
-                        counted.stream().map(ScriptedTest::counts).toList(),
-                        ScriptedTest.METRICS.stream()
-                                .map(label -> new CountedMetric(label, ""))
-                                .toList(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.of(code),
-                        service(counted)),
-                counts.resolve("1.counts"));
-        return counts;
-    }
-
-    private static Optional<ServiceCounts> service(List<ScriptedTest> tests) {
-        List<ServiceCounts.Row> rows =
-                tests.stream().map(ScriptedTest::serviceRow).toList();
-        return tests.stream().anyMatch(test -> test.is("endpoint"))
-                ? Optional.of(new ServiceCounts(0, 1_000, false, 0, rows, List.of()))
-                : Optional.empty();
-    }
-
-    private ProductionCounts production(Commit commit, List<ScriptedTest> tests, ToIntFunction<CodeCounts.Unit> index) {
-        return new ProductionCounts(
-                tests.stream().map(ScriptedTest::scaffolding).toList(),
-                tests.stream()
-                        .flatMap(test -> test.part("set-up"))
-                        .map(part -> new ProductionCounts.SetUp(
-                                part.counts("<init>"), part.details(codeOf(commit), index), part.scaffolding()))
-                        .toList(),
-                tests.stream()
-                        .flatMap(test -> test.part("thread"))
-                        .flatMap(part -> part.details(codeOf(commit), index).inclusive().stream())
-                        .toList());
-    }
-
-    private Map<MethodName, Long> totals(CodeCounts code) {
-        Map<MethodName, Long> totals = new LinkedHashMap<>();
-        code.points().stream().flatMap(point -> point.uses().stream()).forEach(use -> {
-            if (code.units().get(use.unit()) instanceof CodeCounts.Method method) {
-                totals.merge(method.name(), use.instructions(), Long::sum);
-            }
-        });
-        totals.replaceAll((method, inTests) -> inTests + Long.parseLong(script.get("outside")));
-        return totals;
-    }
-
-    private static Map<MethodName, Long> background(ProductionCounts production) {
-        return production.background().stream()
-                .collect(Collectors.toMap(
-                        InclusiveCost::method,
-                        cost -> cost.instructions() + cost.events().get(InclusiveCost.SCAFFOLDING),
-                        Long::sum));
-    }
-
-    /** @param names the methods of the counts file, to which this adds the thread's */
-    private static ThreadCounts thread(String name, Map<MethodName, Long> totals, List<MethodName> names) {
-        names.addAll(totals.keySet().stream()
-                .filter(method -> !names.contains(method))
-                .toList());
-        List<MethodCounts> methods = names.stream()
-                .filter(totals::containsKey)
-                .map(method -> new MethodCounts(names.indexOf(method), totals.get(method), 0, 0))
-                .toList();
-        long all = methods.stream().mapToLong(MethodCounts::instructions).sum();
-        return new ThreadCounts(name, all, 0, 0, 0, methods, List.of());
-    }
-
-    private List<CodeCounts.ClassFile> loaded(Commit commit, List<ScriptedTest> tests) throws IOException {
-        List<CodeCounts.ClassFile> files = new ArrayList<>();
-        codeOf(commit).classes().values().forEach(bytes -> files.add(new CodeCounts.ClassFile(false, bytes)));
-        for (Path file : FileTree.files(module(commit).testClasses().get(0), "*.class")) {
-            if (tests.stream()
-                    .anyMatch(test ->
-                            file.getFileName().toString().split("\\W", 2)[0].equalsIgnoreCase(test.name()))) {
-                files.add(new CodeCounts.ClassFile(true, Files.readAllBytes(file)));
-            }
-        }
-        return files;
+        Optional<Long> outside = Optional.ofNullable(script.get("outside")).map(Long::valueOf);
+        return new ScriptedCounts(codeOf(commit), module(commit).testClasses().get(0), outside).write(tests, folder);
     }
 }
