@@ -109,7 +109,7 @@ runs:
           # a single artifact gets no folder of its own
           for file in "$results-shards"/{,*/}result.json; do [ ! -f "$file" ] || words+=("$file"); done
           if [ "${REQUIRE_SHARDS:-false}" != false ] && [ "${#words[@]}" -eq "$given" ]; then
-            echo "::error::No shard's result has arrived. Check that the shards' jobs finished, and that they have the same 'name' as this one."
+            echo "::error::No shard's result has arrived. Look for a failed build in the shards' logs, and check that their 'name' is the same as this job's."
             echo exit-code=2 >>"$GITHUB_OUTPUT"
             exit 0
           fi

@@ -34,7 +34,9 @@ import java.util.stream.Stream;
 public final class Shards {
     /** The build arguments that may choose tests. The others may be secret, or differ from job to job. */
     private static final Pattern SELECTION = Pattern.compile(
-            "(-P|-D)?[^-=/\\\\][^=\\\\]*" + "|(?i:-D[\\w.]*(test|groups|skip\\w*|cludes|tags)|--tests|--projects)=.*");
+            "(-P|-D)?[^-=/\\\\][^=\\\\]*" + "|(?i:-D[\\w.]*(test|groups|skip\\w*|cludes|tags)|--tests|--projects)=.*"
+                    // only a relative path is the same in every job
+                    + "|-D[\\w.]*(cludesFile|suiteXmlFiles)=[^/\\\\][^:]*");
 
     private Shards() {}
 
@@ -50,9 +52,7 @@ public final class Shards {
                 options.limits(),
                 options.strict(),
                 options.requireChecked(),
-                options.buildArguments().stream()
-                        .filter(SELECTION.asMatchPredicate())
-                        .toList());
+                options.buildArguments().stream().filter(Shards::choosesTests).toList());
         return new ShardResult.Request(
                 base.hash(),
                 repository.identity(now.hash()),
@@ -60,6 +60,10 @@ public final class Shards {
                 options.strict(),
                 options.requireChecked(),
                 lines);
+    }
+
+    static boolean choosesTests(String buildArgument) {
+        return SELECTION.matcher(buildArgument).matches();
     }
 
     /** The final report of one shard. */
@@ -115,14 +119,23 @@ public final class Shards {
         Upgrade all = joined.upgrade().orElse(new Upgrade(List.of(), List.of()));
         ReportDocument report = MeasuredPlaces.applyTo(joined.of(new Upgrade(
                 all.jars(),
-                all.notes(),
+                Stream.concat(originOfErrors(reports), all.notes().stream()).toList(),
                 ShardMethods.merge(shards, request.strict()),
                 all.benchmarksOverBudget(),
                 background(all))));
         return new Account(CommitMessages.of(request.acceptLines()).applyTo(report)).settled(request.requireChecked());
     }
 
-    /** The shards' notes on troubleshooting differ only in their logs, so all but the first go into the details. */
+    /** Tells the user which jobs to look at, or to run again. */
+    private static Stream<String> originOfErrors(List<ReportDocument> reports) {
+        List<String> shards = reports.stream()
+                .filter(report -> !report.failed().isEmpty())
+                .map(report -> ShardResult.in(report).orElseThrow().id().toString())
+                .toList();
+        return shards.isEmpty() ? Stream.empty() : Stream.of("Ended with an error: " + String.join(", ", shards) + ".");
+    }
+
+    /** The shards' notes on troubleshooting are nearly the same, so all but the first go into the details. */
     private static List<String> background(Upgrade all) {
         Stream<String> repeated = all.notes().stream()
                 .filter(note ->

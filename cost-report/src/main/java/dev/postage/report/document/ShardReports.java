@@ -163,8 +163,8 @@ public final class ShardReports {
                 .toList();
         if (!missing.isEmpty()) {
             throw new DocumentException(String.join(", ", missing) + (missing.size() == 1 ? " is" : " are")
-                    + " missing, so there is no verdict. Check that every job has finished,"
-                    + " and merge all their results");
+                    + " missing, so there is no verdict. Merge the results of all jobs."
+                    + " If one has no result, look for a failed build in its log");
         }
     }
 }

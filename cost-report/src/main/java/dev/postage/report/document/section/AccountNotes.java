@@ -59,7 +59,10 @@ final class AccountNotes {
                             ? " Changed code may have run there. Exclude tests that can never be counted."
                             : ""));
         }
-        unmeasured(report).ifPresent(notes::add);
+        // another shard's tests may well check those methods
+        if (ShardResult.in(report).isEmpty()) {
+            unmeasured(report).ifPresent(notes::add);
+        }
         List<String> benchmarks = account.benchmarksOverBudget();
         if (!benchmarks.isEmpty()) {
             notes.add("NOT CHECKED, to save time: " + PlainText.abridged(benchmarks, "; ", 1, "benchmark")

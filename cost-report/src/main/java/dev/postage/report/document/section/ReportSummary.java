@@ -101,17 +101,17 @@ final class ReportSummary {
     /** For example {@code 43 tests: 41 pass, 2 fail; 6 changed methods: 5 checked, 1 new}. */
     static String verdictCounts(ReportDocument report) {
         List<String> parts = new ArrayList<>();
+        boolean inShard = ShardResult.in(report).isPresent();
         // beside ordinary tests, a failure may be that of a test or a module
-        boolean withTests = ReportSections.comparesCommits(report)
+        boolean withTests = inShard
+                || ReportSections.comparesCommits(report)
                 || report.suites().stream().anyMatch(suite -> suite.lines().isPresent());
         if (withTests && !report.failed().isEmpty()) {
             parts.add(PlainText.counted(report.failed().size(), "failure"));
         }
         List<? extends ReportDocument.Entry> scenarios = withTests ? report.measured() : report.scenarios();
-        if (ShardResult.in(report).isPresent()
-                && scenarios.isEmpty()
-                && report.suites().isEmpty()) {
-            parts.add("no tests in this shard");
+        if (inShard && scenarios.isEmpty() && report.suites().isEmpty()) {
+            parts.add(report.failed().isEmpty() ? "no tests in this shard" : "no tests compared");
         } else if (!scenarios.isEmpty() || report.suites().isEmpty()) {
             parts.add(PlainText.counted(scenarios.size(), "scenario") + ": "
                     + VerdictFormatter.sums(scenarios.stream().map(Account::of)));
@@ -139,7 +139,7 @@ final class ReportSummary {
         }
         int changed = account.changedMethods().size();
         if (changed > 0) {
-            parts.add(PlainText.counted(changed, "changed method") + ": " + methodCounts(account, changed));
+            parts.add(PlainText.counted(changed, "changed method") + ": " + methodCounts(account, changed, inShard));
         }
         long higher = ChangedMethod.in(report).stream()
                 .filter(method -> method.doubled().isPresent()
@@ -153,13 +153,13 @@ final class ReportSummary {
         return String.join("; ", parts);
     }
 
-    private static String methodCounts(Account account, int changed) {
+    private static String methodCounts(Account account, int changed, boolean inShard) {
         int unchecked = account.uncheckedMethods().size();
         int unmeasured = account.unmeasuredMethods().size();
         return Stream.of(
                         Map.entry(changed - unchecked, " checked"),
                         Map.entry(unchecked - unmeasured, " new"),
-                        Map.entry(unmeasured, " not checked"))
+                        Map.entry(unmeasured, inShard ? " left to the merge" : " not checked"))
                 .filter(count -> count.getKey() > 0)
                 .map(count -> Numbers.whole(count.getKey()) + count.getValue())
                 .collect(Collectors.joining(", "));

@@ -85,6 +85,8 @@ final class ShardsTest {
         ReportDocument merged = merge(List.of(withOneTest("commit", "2").get(0), second));
 
         assertThat(merged.failed()).extracting(ReportDocument.Failure::name).containsExactly("C.runs");
+        assertThat(TerminalReport.render(second, false)).contains("1 failure; no tests compared");
+        assertThat(TerminalReport.render(merged, false)).contains("Ended with an error: shard 2/2.");
         assertThat(new Account(merged).uncheckedModules()).isEmpty();
     }
 
@@ -108,6 +110,17 @@ final class ShardsTest {
         assertThat(TerminalReport.render(Shards.merge(new TreeMap<>(Map.of("17", report, "21", report))), false))
                 .contains("17; 21: Not in the baseline")
                 .containsOnlyOnce("Not in the baseline");
+    }
+
+    @Test
+    void onlyTheMergeSaysThatAMethodWasNotChecked() throws Exception {
+        List<ReportDocument> shards = withOneTest("change", "m1");
+
+        assertThat(TerminalReport.render(shards.get(0), false))
+                .contains("1 changed method: 1 left to the merge")
+                .doesNotContain("NOT CHECKED");
+        assertThat(TerminalReport.render(merge(shards), false))
+                .contains("1 changed method: 1 not checked", "Changed, but NOT CHECKED");
     }
 
     @Test
