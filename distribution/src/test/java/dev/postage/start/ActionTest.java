@@ -182,13 +182,30 @@ final class ActionTest {
                 .endsWith("comment.md ./results-shards/a/result.json ./results-shards/b/result.json\n");
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 2", "false, 0"})
-    void anotherFileDoesNotMakeUpForRequiredShards(String required, String exitCode) throws Exception {
+    @Test
+    void anotherFileDoesNotMakeUpForRequiredShards() throws Exception {
         script("postage", POSTAGE);
 
-        assertThat(output("Measure", Map.of("RUN", "merge\nother.json", "REQUIRE_SHARDS", required)))
-                .containsEntry("exit-code", exitCode);
+        run(
+                "exec >log\n" + step("Measure"),
+                Map.of(
+                        "CHECKOUT", ".",
+                        "RUN", "merge\nother.json",
+                        "REQUIRE_SHARDS", "true",
+                        "NAME", "results",
+                        "RUNNER_TEMP", ".",
+                        "GITHUB_OUTPUT", "output"));
+
+        assertThat(folder.resolve("log")).content().startsWith("::error::No shard's result has arrived");
+        assertThat(folder.resolve("output")).hasContent("exit-code=2");
+    }
+
+    @Test
+    void mergesOtherFilesIfNoShardsAreRequired() throws Exception {
+        script("postage", POSTAGE);
+
+        assertThat(output("Measure", Map.of("RUN", "merge\nother.json", "REQUIRE_SHARDS", "false")))
+                .containsEntry("exit-code", "0");
     }
 
     @Test
