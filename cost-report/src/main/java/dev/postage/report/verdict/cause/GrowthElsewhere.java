@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The last of the {@link MeasuredRules}, for growth that the changed code's own cost does not explain. Not thread-safe. */
+/** The last of the {@link MeasuredRules}, for growth outside the changed code. Not thread-safe. */
 final class GrowthElsewhere {
     private final SuiteChanges changes;
     private final ChangeCosts costs;
