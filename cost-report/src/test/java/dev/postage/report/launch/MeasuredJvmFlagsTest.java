@@ -3,15 +3,18 @@ package dev.postage.report.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.flags.MeasuredJvmFlags;
+import dev.postage.agent.startup.IdentityHashCodes;
 import dev.postage.report.launch.classpath.JvmEnvironment;
 import dev.postage.report.launch.process.Command;
 import dev.postage.report.launch.process.ProcessResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -91,24 +94,35 @@ final class MeasuredJvmFlagsTest {
         assertThat(printed(words)).contains("\"" + java.feature() + ".").doesNotContain("cannot be used");
     }
 
+    /** The number of codes that the JVM's own start uses can vary, so the flags rely on the agent to align them. */
     @Test
-    void identityHashCodesAreTheSameInEveryRun() throws Exception {
-        JavaHome java = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), Map.of());
-        List<String> words = new ArrayList<>(List.of(java.executable().toString()));
-        MeasuredJvmFlags.of(Mode.XINT.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
-        words.addAll(List.of("-cp", TestPrograms.classes().toString(), HashCodes.class.getName()));
-        String first = printed(words);
-        assertThat(first).hasLineCount(3);
-        for (int i = 0; i < 6; i++) {
-            assertThat(printed(words)).isEqualTo(first);
+    void identityHashCodesAreTheSameInEveryRunOnceAligned() throws Exception {
+        String first = hashCodesAfter(0);
+        assertThat(first).hasLineCount(3).startsWith("16385\n");
+        for (int used = 1; used <= 6; used++) {
+            assertThat(hashCodesAfter(used)).isEqualTo(first);
         }
     }
 
-    /** Prints identity hash codes of two threads. */
+    private String hashCodesAfter(int used) throws Exception {
+        JavaHome java = JavaHome.choose(Optional.of(Path.of(System.getProperty("java.home"))), Map.of());
+        List<String> words = new ArrayList<>(List.of(java.executable().toString()));
+        MeasuredJvmFlags.of(Mode.XINT.flags(java), List.of()).forEach(flag -> words.add(flag.word()));
+        words.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        words.addAll(List.of(HashCodes.class.getName(), Integer.toString(used)));
+        return printed(words);
+    }
+
+    /** Uses up the given number of identity hash codes, aligns them as the agent does, and prints three more. */
     static final class HashCodes {
         private HashCodes() {}
 
         public static void main(String[] arguments) throws InterruptedException {
+            Set<Object> hashed = new HashSet<>();
+            while (hashed.size() < Integer.parseInt(arguments[0])) {
+                hashed.add(new Object());
+            }
+            IdentityHashCodes.skipToRoundNumber();
             System.out.println(System.identityHashCode(new Object()));
             Thread other = new Thread(() -> System.out.println(System.identityHashCode(new Object())));
             other.start();
