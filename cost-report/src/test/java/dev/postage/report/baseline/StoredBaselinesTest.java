@@ -22,7 +22,14 @@ final class StoredBaselinesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8cb5178, suite", "8cb5178, snapshot", "66019e04, suite", "5d0d83e4, suite", "ea548768, suite"})
+    @CsvSource({
+        "8cb5178, suite",
+        "8cb5178, snapshot",
+        "66019e04, suite",
+        "5d0d83e4, suite",
+        "ea548768, suite",
+        "14fe90ba, suite"
+    })
     void readsTestsAndRequestsWhole(StoredRelease release, String name) throws IOException {
         Path file = release.files().resolve("baselines/" + name + ".tests");
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.CountsWriter;
 import dev.postage.report.document.AcceptedReport;
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.sample.StoredRelease;
 import dev.postage.report.verdict.accept.AcceptLine;
@@ -31,7 +32,9 @@ final class StoredResultsTest extends ReadCommandFixture {
         "5d0d83e4, suite-same.counts",
         "ea548768, suite-same.counts",
         "ea548768, suite-lines.counts",
-        "ea548768, retained.counts"
+        "ea548768, retained.counts",
+        "14fe90ba, suite-same.counts",
+        "14fe90ba, suite-lines.counts"
     })
     void readsEveryBlockOfACountsFile(StoredRelease release, String name) throws IOException {
         release.copyTo(folder);
@@ -48,7 +51,8 @@ final class StoredResultsTest extends ReadCommandFixture {
         "8cb5178, snapshot, snapshot-same, snapshot-grown",
         "66019e04, suite, suite-same.counts, suite-grown.counts",
         "5d0d83e4, suite, suite-same.counts, suite-grown.counts",
-        "ea548768, suite, suite-same.counts, suite-grown.counts"
+        "ea548768, suite, suite-same.counts, suite-grown.counts",
+        "14fe90ba, suite, suite-same.counts, suite-grown.counts"
     })
     void countsKeepTheirVerdicts(StoredRelease release, String baseline, String same, String grown) throws IOException {
         release.copyTo(folder);
@@ -77,13 +81,38 @@ final class StoredResultsTest extends ReadCommandFixture {
         "5d0d83e4, count.json, 0, '4,691.0'",
         "ea548768, suite.json, 3, Shop.order(Shop.java:11)",
         "ea548768, compare.json, 3, Postage-Accept: Shop#isName +390%",
-        "ea548768, lines.json, 0, Shop.isName(Shop.java:28)"
+        "ea548768, lines.json, 0, Shop.isName(Shop.java:28)",
+        "14fe90ba, suite.json, 3, Shop.order(Shop.java:11)",
+        "14fe90ba, lines.json, 0, Calls Shop.price again",
+        "14fe90ba, merged.json, 3, Postage-Accept: Shop#order +4300%"
     })
     void aResultIsReadWholeAndKeepsItsVerdict(StoredRelease release, String name, int exitCode, String finding)
             throws Exception {
         release.copyTo(folder);
         assertThat(ReportDocument.read(text(name)).json()).isEqualTo(text(name));
         assertThat(run(exitCode, "merge", name, "-o", "report.html").out()).contains(finding);
+    }
+
+    @Test
+    void shardsAreReadWholeAndMergeAsTheyDid() throws Exception {
+        new StoredRelease("14fe90ba").copyTo(folder);
+        for (String shard : List.of("shard-1.json", "shard-2.json")) {
+            assertThat(ReportDocument.read(text(shard)).json()).isEqualTo(text(shard));
+        }
+
+        run(3, "merge", "shard-1.json", "shard-2.json", "--json", "now.json");
+
+        ReportDocument now = ReportDocument.read(text("now.json"));
+        ReportDocument then = ReportDocument.read(text("merged.json"));
+        assertThat(now.suites()).isEqualTo(then.suites());
+        assertThat(ChangedMethod.in(now)).hasSize(2).isEqualTo(ChangedMethod.in(then));
+    }
+
+    @Test
+    void countsKeepTheirRepeatedWork() throws IOException {
+        new StoredRelease("14fe90ba").copyTo(folder);
+
+        assertThat(read(0, "suite-lines.counts").out()).contains("Calls Shop.price again");
     }
 
     @Test
