@@ -5,9 +5,7 @@ import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,14 +56,25 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
      * @throws LaunchException if the repository belongs to anyone else
      */
     static Git at(Path folder, Cleanup cleanup) throws LaunchException, InterruptedException {
+        return new Git(folder, cleanup).enter(folder);
+    }
+
+    /**
+     * Like {@link #at}, for a submodule or its Git directory. Only the owners of this Git's folder and build are trusted.
+     *
+     * @throws LaunchException if the repository belongs to anyone else
+     */
+    Git enter(Path folder) throws LaunchException, InterruptedException {
         Git git = new Git(folder, cleanup);
         ExternalTool.Result found = git.run("rev-parse", "--show-toplevel");
         if (found.exitCode() == 0 || !found.text().contains(SAFE_DIRECTORY)) {
             // a hook's variables are wrong once it changes folder, so they only serve a working tree without .git
             return found.exitCode() == 0 ? git : git.inheriting("GIT_DIR").inheriting("GIT_WORK_TREE");
         }
-        Path top = FileTree.nearestWith(".git", folder).orElse(folder);
-        if (belongsToStranger(folder)) {
+        Path top = Files.isRegularFile(folder.resolve("HEAD")) && Files.isDirectory(folder.resolve("refs"))
+                ? folder
+                : FileTree.nearestWith(".git", folder).orElse(folder);
+        if (!new TrustedOwners(directory).own(top)) {
             throw new LaunchException("the repository in " + top
                     + " has another owner than this project. If you trust it, run: git config --global --add "
                     + SAFE_DIRECTORY + " " + ShellQuoting.join(List.of(top.toString())));
@@ -73,20 +82,9 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
         return git.with("GIT_DIR", top.resolve(".git").toString()).with("GIT_WORK_TREE", top.toString());
     }
 
-    /** Whether a folder is in a repository whose owner owns neither that folder nor a build file in it. */
+    /** Whether a folder is in a repository that is not wholly in the hands of its {@link TrustedOwners}. */
     static boolean belongsToStranger(Path folder) {
-        return FileTree.nearestWith(".git", folder)
-                .filter(top -> Stream.concat(Stream.of(""), ProjectCopy.BUILD_FILES.stream())
-                        .noneMatch(name -> haveSameOwner(folder.resolve(name), top.resolve(".git"))))
-                .isPresent();
-    }
-
-    private static boolean haveSameOwner(Path one, Path other) {
-        try {
-            return Files.getOwner(one).equals(Files.getOwner(other, LinkOption.NOFOLLOW_LINKS));
-        } catch (IOException missing) {
-            return false;
-        }
+        return FileTree.nearestWith(".git", folder).stream().anyMatch(top -> !new TrustedOwners(folder).own(top));
     }
 
     Git with(String variable, String value) {

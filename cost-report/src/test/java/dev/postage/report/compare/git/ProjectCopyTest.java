@@ -27,6 +27,9 @@ final class ProjectCopyTest {
     private static final String NEW_IN_REPOSITORY = "cd .. && git init -q && git commit --allow-empty -qm a";
     private static final String IGNORED = NEW_IN_REPOSITORY + " && echo shop > .gitignore";
 
+    private static final String LINKED =
+            COMMITTED + " && cd .. && mv shop main && git -C main worktree add -q ../shop && cd shop";
+
     private final Cleanup cleanup = new Cleanup();
     private final List<String> notes = new ArrayList<>();
 
@@ -135,6 +138,38 @@ final class ProjectCopyTest {
         assumeTrue(sh("git status || true").contains("safe.directory"), "this Git trusts every repository");
 
         assertThatThrownBy(this::copy).hasMessageContaining("--add safe.directory");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"../main/.git", "../main/.git/worktrees/shop", ".git"})
+    void refusesAWorktreeOfWhichAStrangerOwnsAPart(String parts) throws Exception {
+        assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
+        sh(LINKED + " && chown -R 4321 . ../main && chown 8765 " + parts);
+        assumeTrue(sh("git status || true").contains("safe.directory"), "this Git trusts every repository");
+
+        assertThatThrownBy(this::copy).hasMessageContaining("--add safe.directory");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {". ../main", "."})
+    void readsAWorktreeThatBelongsToTheProjectsOwnerAndTheUser(String parts) throws Exception {
+        assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
+        sh(LINKED + " && chown -R 4321 " + parts);
+
+        assertThat(files(copy().root())).containsExactly("pom.xml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"vendor", ".git/modules/vendor"})
+    void doesNotEnterASubmoduleOfAStranger(String place) throws Exception {
+        assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
+        sh("cd ../vendor && git init -q && git add . && git commit -qm a");
+        sh(COMMITTED + " && git submodule add -q ../vendor && chown -R 4321 vendor .git/modules/vendor");
+        assumeTrue(sh("git -C vendor status || true").contains("safe.directory"), "this Git trusts every repository");
+        Git git = Git.at(folder.resolve("shop"), cleanup);
+
+        assertThatThrownBy(() -> git.enter(git.directory().resolve(place)))
+                .hasMessageEndingWith("--add safe.directory " + git.directory().resolve(place));
     }
 
     @Test
