@@ -26,6 +26,12 @@ record Invocation(int position, String label) {
 
     private static final int MAX_LABEL_LENGTH = 80;
 
+    /** A value of this length is not in a label by chance. */
+    private static final int DISTINCTIVE_LENGTH = 16;
+
+    private static final Pattern CREDENTIAL =
+            Pattern.compile("(?is)[^=]*(passw|secret|token|api.?key)[^=]*=(?=.*\\P{L}).{8,}");
+
     /** The invocations that the context is or lies in, outermost first. */
     static List<Invocation> around(ExtensionContext context) {
         return contextsAround(context).stream().map(Invocation::of).toList();
@@ -60,7 +66,7 @@ record Invocation(int position, String label) {
         label = label.replaceAll("[\"']", "")
                 .replaceAll("[\\\\\\p{Cc}\\p{Cs}\\p{Z}\\uFEFF]", " ")
                 .strip();
-        if (label.isEmpty() || UNSTABLE.matcher(label).find()) {
+        if (label.isEmpty() || UNSTABLE.matcher(label).find() || quotesSetting(displayName)) {
             return new Invocation(position, "").unlabelled();
         }
         return new Invocation(position, shortened(label));
@@ -69,6 +75,17 @@ record Invocation(int position, String label) {
     /** The same invocation, known by its position alone. */
     Invocation unlabelled() {
         return new Invocation(position, "#" + position);
+    }
+
+    /** Labels are committed and published, and a variable or system property may hold a secret. */
+    private static boolean quotesSetting(String displayName) {
+        return Stream.concat(System.getenv().entrySet().stream(), System.getProperties().entrySet().stream())
+                .anyMatch(setting -> setting.getValue() instanceof String value
+                        && displayName.contains(value)
+                        && (value.length() >= DISTINCTIVE_LENGTH
+                                || CREDENTIAL
+                                        .matcher(setting.getKey() + "=" + value)
+                                        .matches()));
     }
 
     private static String shortened(String label) {

@@ -25,4 +25,20 @@ class InvocationTest {
     void labelsDoNotDependOnCompilerOrJUnitVersion(String displayName, String label) {
         assertThat(Invocation.of(3, displayName, List.of("size", "owner"))).isEqualTo(new Invocation(3, label));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop.alerts, https://a.example.invalid/made-up, #3",
+        "shop.password, made-up-7, #3",
+        "shop.password, postgres, postgres",
+        "shop.codec, avro-1.12, avro-1.12"
+    })
+    void labelsHaveNoSecretFromASetting(String name, String value, String label) {
+        System.setProperty(name, value);
+        try {
+            assertThat(Invocation.of(3, "[3] " + value, List.of()).label()).isEqualTo(label);
+        } finally {
+            System.clearProperty(name);
+        }
+    }
 }

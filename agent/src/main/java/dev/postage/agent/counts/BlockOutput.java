@@ -7,6 +7,9 @@ final class BlockOutput {
     private byte[] octets = new byte[1 << 12];
     private int length;
 
+    /** Null until the first name is written. */
+    private NameMask mask;
+
     void clear() {
         length = 0;
     }
@@ -69,6 +72,14 @@ final class BlockOutput {
         for (char unit : units) {
             unit(unit);
         }
+    }
+
+    /** Writes a text that the program may have made up at run time, without the credentials in it. */
+    void name(String value) {
+        if (mask == null) {
+            mask = NameMask.ofThisJvm();
+        }
+        text(mask.apply(value));
     }
 
     private void varint(long value) {

@@ -200,13 +200,13 @@ public final class CountsWriter {
         }
         payload.number(threads.size());
         for (int i = 0; i < threads.size(); i++) {
-            payload.text(threads.get(i));
+            payload.name(threads.get(i));
         }
         file.block(CountsFormat.DELIVERERS);
     }
 
     private void paths(PathCounts paths) throws IOException {
-        payload.text(paths.thread());
+        payload.name(paths.thread());
         payload.number(paths.size());
         for (int i = 0; i < paths.size(); i++) {
             payload.number(paths.caller(i) < 0 ? 0 : (long) i - paths.caller(i));

@@ -46,7 +46,7 @@ final class ItemCounts {
         payload.number(items.size());
         for (ItemCount count : items) {
             payload.number(count.metric());
-            payload.text(count.item());
+            payload.name(count.item());
             payload.number(count.value());
         }
     }

@@ -29,7 +29,7 @@ final class PointWriter {
             PointCounts point = points.get(i);
             payload.text(point.className());
             payload.text(point.method().className());
-            payload.text(point.method().name());
+            payload.name(point.method().name());
             payload.text(point.method().descriptor());
             payload.number(point.runs());
             payload.number(point.thrown());
@@ -56,7 +56,7 @@ final class PointWriter {
         }
         if (renamed) {
             for (int i = 0; i < points.size(); i++) {
-                payload.text(points.get(i).sourceName());
+                payload.name(points.get(i).sourceName());
             }
             file.block(CountsFormat.SOURCE_NAMES);
         }

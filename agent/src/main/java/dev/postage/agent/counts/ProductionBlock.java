@@ -29,7 +29,7 @@ final class ProductionBlock {
             PointCounts point = setUp.counts();
             payload.text(point.className());
             payload.text(point.method().className());
-            payload.text(point.method().name());
+            payload.name(point.method().name());
             payload.text(point.method().descriptor());
             payload.number(point.runs() - 1);
             write(payload, point.first(), point.later(), point.lowest(), point.highest());

@@ -24,7 +24,7 @@ final class ServiceBlock {
         }
         payload.number(service.background().size());
         for (ServiceCounts.Background row : service.background()) {
-            payload.text(row.name());
+            payload.name(row.name());
             write(row.cost(), payload);
         }
     }

@@ -44,7 +44,7 @@ final class SnapshotWriter {
     }
 
     private void thread(ThreadCounts thread) {
-        payload.text(thread.name());
+        payload.name(thread.name());
         payload.number(thread.instructions());
         payload.number(thread.blocks());
         payload.number(thread.bytes());

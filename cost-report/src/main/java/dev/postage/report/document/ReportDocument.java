@@ -117,7 +117,7 @@ public record ReportDocument(
         private static final String VERDICT = "failed";
 
         public Failure {
-            // earlier releases stored a program's output unchanged, and only URLs show which parts of it are secret
+            // earlier releases stored a program's output unchanged, and only URLs and tokens can be recognised in it
             failure = SecretMask.URLS.apply(failure);
         }
 

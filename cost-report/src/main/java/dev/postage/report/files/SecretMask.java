@@ -1,5 +1,6 @@
 package dev.postage.report.files;
 
+import dev.postage.agent.counts.NameMask;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -10,12 +11,15 @@ import java.util.regex.Pattern;
  * @param secrets none of them empty; the user information and the query of any URL are hidden too
  */
 public record SecretMask(Set<String> secrets) {
-    /** Hides only the parts of URLs. */
+    /** Hides only what can be recognised without knowing it. */
     public static final SecretMask URLS = new SecretMask(Set.of());
 
     private static final String HIDDEN = "***";
     private static final Pattern USER = Pattern.compile("(?<=://)(?!user:password@)[^\\s/]+(?=@)");
     private static final Pattern QUERY = Pattern.compile("(://[^\\s?;]{0,500}+[?;])[^\\s'\")]+");
+
+    /** The hash of a commit, or a word that is short enough to be a name such as {@code Utf8ToUtf16Le}. */
+    private static final Pattern SHOWN_TOKEN = Pattern.compile("[0-9a-f]{40}|.{0,15}");
 
     /** A shorter secret may be part of another word or number by chance. */
     private static final int DISTINCTIVE_LENGTH = 6;
@@ -24,8 +28,17 @@ public record SecretMask(Set<String> secrets) {
         secrets = Set.copyOf(secrets);
     }
 
-    /** The text with three asterisks in place of each secret. */
+    /** The text with three asterisks in place of each secret, and of each word that looks like a token. */
     public String apply(String text) {
+        String masked = applyToKnown(text);
+        for (String token : NameMask.tokensIn(masked)) {
+            masked = SHOWN_TOKEN.matcher(token).matches() ? masked : masked.replace(token, HIDDEN);
+        }
+        return masked;
+    }
+
+    /** Leaves unknown tokens alone, for a text that is parsed or identifies something. */
+    public String applyToKnown(String text) {
         // secrets may overlap, so all are found before any is replaced
         BitSet hidden = new BitSet();
         for (String secret : secrets) {

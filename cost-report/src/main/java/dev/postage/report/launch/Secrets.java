@@ -1,5 +1,6 @@
 package dev.postage.report.launch;
 
+import dev.postage.agent.counts.NameMask;
 import dev.postage.report.files.SecretMask;
 import dev.postage.report.launch.classpath.IndirectOptions;
 import dev.postage.report.launch.classpath.JavaArguments;
@@ -43,10 +44,17 @@ public final class Secrets {
     /** A test inherits hundreds of values, and hiding every version and size among them would garble its messages. */
     private static final Pattern COMMONPLACE = Pattern.compile(".{0,5}|\\d+\\.\\d.*");
 
+    /** These name the project, its branches and the machine, which messages must be able to name too. */
+    private static final Pattern PUBLIC_VARIABLE = Pattern.compile(
+            "(GITHUB|RUNNER|CI|BUILDKITE|CIRCLE|BITBUCKET|GIT|LC)_.*|(BRANCH|JOB(_BASE)?|HOST|LOG|USER)_?NAME|USER|LANG");
+
     private static final int MAX_INPUT_BYTES = 16 * 1024;
 
     private final Path directory;
     private final Set<String> found = new HashSet<>();
+
+    /** The values of variables that show no sign of being secrets. They may also be part of a path or a test's name. */
+    private final Set<String> possible = new HashSet<>();
 
     /** @param directory what file names are relative to */
     public Secrets(Path directory) {
@@ -76,16 +84,23 @@ public final class Secrets {
         return secrets.addJavaArguments(words.subList(Math.min(end + 1, words.size()), words.size()));
     }
 
-    /** The secrets that a build tool may print: those in JVM options, and in variables or their settings whose names suggest one. */
+    /** The secrets that a tool may print: any value that it inherits could be one, whatever its variable is called. */
     public static Secrets inEnvironment(Map<String, String> environment, Path directory) {
         Secrets secrets = new Secrets(directory);
         IndirectOptions.inVariables(environment).forEach(secrets::addOption);
+        Secrets others = new Secrets(directory);
         environment.forEach((name, value) -> {
             if (Redaction.suggestsSecret(name)) {
                 secrets.addInherited(name, value);
+            } else if (!PUBLIC_VARIABLE.matcher(name).matches() && !secrets.isFile(value)) {
+                others.addInherited(name, value);
+                NameMask.tokensIn(value).stream()
+                        .filter(token -> !directory.toString().contains(token))
+                        .forEach(secrets.found::add);
             }
             secrets.addCredentials(value);
         });
+        secrets.possible.addAll(others.found);
         return secrets;
     }
 
@@ -120,8 +135,15 @@ public final class Secrets {
         return mask().apply(text);
     }
 
+    /** Hides less than {@link #hideIn}, for the name of a test, or output that is still to be parsed. */
+    public String hideCredentialsIn(String text) {
+        return new SecretMask(found).applyToKnown(text);
+    }
+
     SecretMask mask() {
-        return new SecretMask(found);
+        Set<String> all = new HashSet<>(found);
+        all.addAll(possible);
+        return new SecretMask(all);
     }
 
     /** Adds arguments of the forms {@code VALUE}, {@code NAME=VALUE} and {@code --NAME VALUE}. */

@@ -71,6 +71,42 @@ final class SecretsTest {
     }
 
     @Test
+    void hidesAnyVariableThatABuildInherits() {
+        Secrets secrets = Secrets.inEnvironment(
+                Map.of(
+                        "ALERTS", "https://chat.example.invalid/hooks/T0001/made-up",
+                        "LICENCE", "correct horse battery",
+                        "GITHUB_HEAD_REF", "feature/faster-till",
+                        "GITHUB_TOKEN", "made-up-too",
+                        "PROFILE", "staging",
+                        "HOME", folder.toString()),
+                folder);
+
+        assertThat(secrets.hideIn("https://chat.example.invalid/hooks/T0001/made-up correct horse battery made-up-too"))
+                .isEqualTo("https://chat.example.invalid/hooks/***/*** *** ***");
+        String harmless = "feature/faster-till staging " + folder;
+        assertThat(secrets.hideIn(harmless)).isEqualTo(harmless);
+    }
+
+    @Test
+    void hidesOnlyCredentialsInNamesAndPaths() {
+        Secrets secrets = Secrets.inEnvironment(
+                Map.of("MODULE", "order-service", "ALERTS", "https://a.example.invalid/w3Jd8nQ5xT1b", "DB_PW", "tiger"),
+                folder);
+
+        assertThat(secrets.hideCredentialsIn("order-service/target w3Jd8nQ5xT1b tiger Zk4pR7vB2mX9cL5tW8hN"))
+                .isEqualTo("order-service/target *** *** Zk4pR7vB2mX9cL5tW8hN");
+    }
+
+    @Test
+    void hidesATokenFromElsewhereButNoCommitOrClass() {
+        String harmless = " 14fe90ba7c1d3e5f9a2b4c6d8e0f1a3b5c7d9e1f Utf8ToUtf16Le Base64DecoderRoundTripTest";
+
+        assertThat(new Secrets(folder).hideIn("key_Zk4pR7vB2mX9cL5tW8hN" + harmless))
+                .isEqualTo("key_***" + harmless);
+    }
+
+    @Test
     void errorsDoNotRepeatASecret() {
         for (String line : List.of(
                 "count -Dcolour=made-up -cp . Shop {n} made-up2",

@@ -18,6 +18,11 @@ public final class BuildLog {
         this.secrets = secrets;
     }
 
+    /** Hides the same secrets in a text that the build has written elsewhere. */
+    public String hideIn(String written) {
+        return secrets.hideIn(written);
+    }
+
     /** A sentence that names the file, which only its owner can read. */
     String whereabouts() {
         try {

@@ -113,7 +113,7 @@ record BuildReader(
         return new Outcome(
                 test.module(),
                 test.className(),
-                secrets.hideIn(test.name()),
+                secrets.hideCredentialsIn(test.name()),
                 test.status(),
                 secrets.hideIn(test.message()));
     }
@@ -179,7 +179,7 @@ record BuildReader(
     }
 
     private String readable(String reason) {
-        String text = BOILERPLATE.matcher(secrets.hideIn(reason)).replaceAll("").replace(checkout + File.separator, "");
+        String text = secrets.hideIn(BOILERPLATE.matcher(reason).replaceAll("").replace(checkout + File.separator, ""));
         return PlainText.shortened(text.replaceAll("\\s+", " ").strip().replaceFirst("[.:?]$", ""), MAX_REASON);
     }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.costtests;
 
+import dev.postage.report.compare.builds.BuildLog;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
@@ -90,7 +91,7 @@ public final class ProjectCostTests {
 
     private Map<String, ReportDocument> checkedResults(BuiltModule module, List<CostTest> tests, BuildResult run)
             throws IOException, DocumentException {
-        Map<String, ReportDocument> results = results(module);
+        Map<String, ReportDocument> results = results(module, run.log());
         results.values().stream()
                 .flatMap(result -> result.measured().stream())
                 .filter(measured -> measured.before().isEmpty()
@@ -113,7 +114,8 @@ public final class ProjectCostTests {
     }
 
     /** By the names of their scenarios. */
-    private Map<String, ReportDocument> results(BuiltModule module) throws IOException, DocumentException {
+    private Map<String, ReportDocument> results(BuiltModule module, BuildLog log)
+            throws IOException, DocumentException {
         Map<String, ReportDocument> results = new TreeMap<>();
         for (Path folder : resultFolders(module)) {
             for (Path file : FileTree.files(folder, "*.json")) {
@@ -126,7 +128,7 @@ public final class ProjectCostTests {
                 List<String> lines = Files.readString(file).strip().lines().toList();
                 if (lines.size() > 1 && lines.get(lines.size() - 1).startsWith(TEST_NAME)) {
                     String name = lines.get(lines.size() - 1).substring(TEST_NAME.length());
-                    results.put(name, report(new Failed(name, lines.get(0))));
+                    results.put(name, report(new Failed(name, log.hideIn(lines.get(0)))));
                 }
             }
         }

@@ -216,7 +216,7 @@ public final class ReleaseMeasurements {
                         directory, Map.of(), "--prepare needs sh, which is not on the PATH")
                 .run(List.of("sh", "-c", command), cleanup);
         if (result.exitCode() != 0) {
-            throw new LaunchException(new Secrets(directory)
+            throw new LaunchException(Secrets.inEnvironment(System.getenv(), directory)
                     .addCommand(command)
                     .hideIn("'" + command + "' failed for " + named(version) + " with exit code " + result.exitCode()
                             + ": " + result.text().strip()));

@@ -73,7 +73,7 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
                     exitCode,
                     exitCode == 0
                             ? text
-                            : Secrets.inEnvironment(System.getenv(), directory).hideIn(text));
+                            : Secrets.inEnvironment(System.getenv(), directory).hideCredentialsIn(text));
         } catch (IOException e) {
             throw new LaunchException(command.get(0) + " ended unexpectedly: " + e.getMessage());
         } finally {
