@@ -63,7 +63,7 @@ public final class PostageMethodCosts {
                 meter.arrayBytes += amount;
             } else if (column == PostageMethodMeter.INCIDENTAL) {
                 meter.instructions += amount;
-                if (meter.topHas(PostageMethodMeter.IN_RECORD) && meter.loggingFrame == 0) {
+                if (meter.topHas(PostageMethodMeter.IN_RECORD)) {
                     meter.addRare(column, amount);
                 }
             } else if (column > 0) {
@@ -182,45 +182,51 @@ public final class PostageMethodCosts {
         }
     }
 
-    /** A method is about to format a string. */
+    /** A method is about to format a string or to call a logger. */
     @DontInline
-    public static void formatBegins() {
+    public static void textBegins() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null) {
-            meter.beforeFormatting = meter.instructions;
+            meter.startStopwatch();
         }
     }
 
-    /** A method is about to call a logger. The number identifies that call in its class. */
+    /** It has formatted the string. */
     @DontInline
-    public static void logBegins(int classNumber, int number, boolean afterFormatting) {
+    public static void formatEnds() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
-        if (meter != null && (meter.loggingFrame == 0 || meter.loggingFrame >= meter.top)) {
-            int latestMessage = meter.rowFor(classNumber, number, "") + PostageMethodMeter.INSTRUCTIONS;
-            int times = latestMessage + 1;
-            meter.cells[times] = meter.cells[latestMessage] == meter.message ? meter.cells[times] + 1 : 1;
-            meter.cells[latestMessage] = meter.message;
-            meter.loggingFrame = meter.top;
-            meter.formatting = afterFormatting ? meter.instructions - meter.beforeFormatting : 0;
-            meter.beforeLogging = meter.cells[times] <= INCIDENTAL_LOG_CALLS ? meter.instructions : -1;
+        if (meter != null) {
+            var unused = meter.swapFormatting(meter.readStopwatch());
         }
     }
 
-    /** That call has returned. */
+    /**
+     * The logger has returned. Its work is incidental, but not that of any main code which it has called.
+     *
+     * @param number identifies the call in its class
+     */
     @DontInline
-    public static void logEnds() {
+    public static void logEnds(int classNumber, int number, boolean afterFormatting) {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
-        if (meter != null && meter.loggingFrame == meter.top) {
-            meter.loggingFrame = 0;
-            if (meter.beforeLogging >= 0) {
-                long logging = meter.instructions - meter.beforeLogging;
-                // the test runner's stream costs nothing
-                boolean written = logging == 0 || logging > DISABLED_LOGGER;
-                meter.addRare(
-                        PostageMethodMeter.INCIDENTAL,
-                        logging + (written && meter.formatting <= MOST_FORMATTING ? meter.formatting : 0));
+        if (meter != null) {
+            long logging = meter.readStopwatch();
+            long formatting = meter.swapFormatting(0);
+            // the test runner's stream costs nothing
+            boolean written = logging == 0 || logging > DISABLED_LOGGER;
+            if (countLogCall(meter, classNumber, number) <= INCIDENTAL_LOG_CALLS) {
+                boolean ordinary = afterFormatting && written && formatting <= MOST_FORMATTING;
+                meter.addRare(PostageMethodMeter.INCIDENTAL, logging + (ordinary ? formatting : 0));
             }
         }
+    }
+
+    /** Returns how often the log line has run in the current message. It keeps that in a row without a name. */
+    private static long countLogCall(PostageMethodMeter meter, int classNumber, int number) {
+        int latestMessage = meter.rowFor(classNumber, number, "") + PostageMethodMeter.INSTRUCTIONS;
+        int times = latestMessage + 1;
+        meter.cells[times] = meter.cells[latestMessage] == meter.message ? meter.cells[times] + 1 : 1;
+        meter.cells[latestMessage] = meter.message;
+        return meter.cells[times];
     }
 
     /** A generated method of a record is about to make its only call. */

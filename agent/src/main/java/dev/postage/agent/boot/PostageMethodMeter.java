@@ -6,6 +6,10 @@ package dev.postage.agent.boot;
  *
  * <p>Each method has a row, and so has each call in a changed file. The public constants are the columns of a row.
  * {@linkplain PostageScaffolding Scaffolding} has rows with an empty name, and pauses the running totals.
+ *
+ * <p>It has three hazards. An exception can skip the end of a call, so {@link #leave} also ends the frames above a
+ * method. Recursion would count work twice, so only a method's outermost frame is charged. And a logger can call back
+ * into the main code, so it is timed by a {@linkplain #startStopwatch stopwatch} that stops while another frame runs.
  */
 public final class PostageMethodMeter {
     /** How often it is on the stack. A call is only charged when it ends. */
@@ -70,7 +74,11 @@ public final class PostageMethodMeter {
     private static final int FLAG_BITS = 6;
 
     private static final int RARE_TOTALS = WIDTH - LEFT_OUT;
-    private static final int TOTALS = 3 + RARE_TOTALS;
+
+    // After its running totals, a frame has its stopwatch and the instructions of the string that it formatted last.
+    private static final int STOPWATCH = 3 + RARE_TOTALS;
+    private static final int FORMATTING = STOPWATCH + 1;
+    private static final int TOTALS = FORMATTING + 1;
 
     /** A call that loads or initialises this many classes is taken to fill a library's caches too. */
     private static final int ONE_TIME_STEPS_OF_FIRST_USE = 4;
@@ -107,16 +115,6 @@ public final class PostageMethodMeter {
     /** The {@link #instructions} when a mock last returned; negative if a method has begun since. */
     long afterMock = -1;
 
-    /** The frame that is calling a logger, or 0, and the {@link #instructions} before that call. */
-    int loggingFrame;
-
-    long beforeLogging;
-
-    /** The same before the latest call that formatted a string, and what the logger's message took of that kind. */
-    long beforeFormatting;
-
-    long formatting;
-
     long instructions;
     long objects;
     long arrayBytes;
@@ -146,7 +144,6 @@ public final class PostageMethodMeter {
         }
         top = 0;
         mainFrames = 0;
-        loggingFrame = 0;
         paused = false;
         hasRare = false;
     }
@@ -182,8 +179,8 @@ public final class PostageMethodMeter {
         }
         if ((flags & NOT_MAIN) == 0 && mainFrames++ == 0) {
             message++;
-            loggingFrame = 0;
         }
+        starts[top * TOTALS + STOPWATCH] -= instructions;
         afterMock = -1;
         cells[row + DEPTH]++;
         stack[++top] = row << FLAG_BITS | flags | (outermost ? OUTERMOST : 0);
@@ -216,6 +213,24 @@ public final class PostageMethodMeter {
         if (isExclusive(stack[--top])) {
             startCharging(top, stack[top] >> FLAG_BITS);
         }
+        starts[top * TOTALS + STOPWATCH] += instructions;
+    }
+
+    /** Begins to measure a call that the innermost frame makes. */
+    void startStopwatch() {
+        starts[top * TOTALS + STOPWATCH] = instructions;
+    }
+
+    /** The instructions of that call so far, without the methods that have frames and all that they call. */
+    long readStopwatch() {
+        return instructions - starts[top * TOTALS + STOPWATCH];
+    }
+
+    /** Sets what the innermost frame has spent on formatting a string, and returns the previous value. */
+    long swapFormatting(long amount) {
+        long previous = starts[top * TOTALS + FORMATTING];
+        starts[top * TOTALS + FORMATTING] = amount;
+        return previous;
     }
 
     /** Whether a frame is only charged while it is on top. */

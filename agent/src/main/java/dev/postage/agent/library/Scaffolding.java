@@ -54,8 +54,16 @@ public final class Scaffolding {
     /** Those of JUnit 3 and Spock. */
     private static final String SET_UP_NAMES = words("setUp tearDown setup cleanup $spock_initializeFields");
 
-    private static final ClassPattern[] LOGGERS = patterns(
-            "*slf4j/* *log4j/* *logging/* *flogger/* *tinylog/* *event/Logging* java/lang/System$Logger mu/KLogger");
+    /** Each is named in full, because a project may call a package of its own {@code logging}. */
+    private static final ClassPattern[] LOGGING_LIBRARIES = patterns("""
+            java/util/logging/* java/lang/System$Logger *org/slf4j/* *ch/qos/logback/* *org/apache/log4j/*
+            *org/apache/logging/log4j/* *org/apache/commons/logging/* *org/jboss/logging/* org/jboss/logmanager/*
+            com/google/common/flogger/* org/tinylog/* org/pmw/tinylog/* io/github/oshai/kotlinlogging/* mu/KLogger
+            com/typesafe/scalalogging/* akka/event/Logging* org/apache/pekko/event/Logging* io/quarkus/logging/*
+            io/vertx/core/logging/* io/vertx/core/impl/logging/* io/vertx/core/internal/logging/*
+            *io/netty/util/internal/logging/* org/apache/juli/logging/* org/apache/ibatis/logging/* liquibase/logging/*
+            org/gradle/api/logging/* org/apache/maven/plugin/logging/* org/codehaus/plexus/logging/*
+            """);
 
     private static final ClassPattern[] LOG_METHODS =
             patterns("trace* debug* info* warn* error* fatal* severe fine* config log at* getLog*");
@@ -116,7 +124,12 @@ public final class Scaffolding {
     public static boolean logs(String owner, String method) {
         return owner.equals("java/io/PrintStream")
                 ? method.startsWith("print")
-                : matches(LOGGERS, owner) && matches(LOG_METHODS, method);
+                : isLoggingLibrary(owner) && matches(LOG_METHODS, method);
+    }
+
+    /** Whether a class belongs to one of the logging libraries that the agent knows. */
+    public static boolean isLoggingLibrary(String className) {
+        return matches(LOGGING_LIBRARIES, className);
     }
 
     /** Whether a call may build the message of a log line. */

@@ -16,6 +16,9 @@ import net.bytebuddy.jar.asm.Opcodes;
 public final class MeteredClass {
     private static final String COSTS = "dev/postage/agent/boot/PostageMethodCosts";
 
+    private static final String LOG_ENDS = "logEnds";
+    private static final String FORMAT_ENDS = "formatEnds";
+
     static final String SCAFFOLDING = "dev/postage/agent/boot/PostageScaffolding";
 
     private final Detail detail;
@@ -117,7 +120,6 @@ public final class MeteredClass {
                 beforeTestsCall(mv, owner, isStatic);
             } else if (isMainCode()) {
                 beforeMainCall(mv, owner, callee);
-                formatted = Scaffolding.formats(owner, callee);
             }
         }
 
@@ -125,12 +127,13 @@ public final class MeteredClass {
             boolean ofRecord = owner.equals("java/lang/runtime/ObjectMethods");
             // up to Java 17, a record formats its text as slowly as a logger
             if (Scaffolding.logs(owner, callee) || (ofRecord && plan.name().equals("toString"))) {
-                identify(mv, "log line " + numbers.size()); // class, number
-                CounterCalls.push(mv, formatted ? 1 : 0); // class, number, formatted
-                CounterCalls.call(mv, COSTS, "logBegins", "(IIZ)V"); // (empty)
-                afterCall = "logEnds";
-            } else if (ofRecord || Scaffolding.formats(owner, callee)) {
-                CounterCalls.call(mv, COSTS, ofRecord ? "recordCallBegins" : "formatBegins", "()V");
+                CounterCalls.call(mv, COSTS, "textBegins", "()V");
+                afterCall = LOG_ENDS;
+            } else if (Scaffolding.formats(owner, callee)) {
+                CounterCalls.call(mv, COSTS, "textBegins", "()V");
+                afterCall = FORMAT_ENDS;
+            } else if (ofRecord) {
+                CounterCalls.call(mv, COSTS, "recordCallBegins", "()V");
             } else if (Scaffolding.polls(owner, callee)) {
                 CounterCalls.call(mv, COSTS, "turnBegins", "()V");
             }
@@ -157,10 +160,15 @@ public final class MeteredClass {
         }
 
         void afterCall(MethodVisitor mv) {
-            if (!afterCall.isEmpty()) {
+            if (afterCall.equals(LOG_ENDS)) {
+                identify(mv, "log line " + numbers.size()); // class, number
+                CounterCalls.push(mv, formatted ? 1 : 0); // class, number, formatted
+                CounterCalls.call(mv, COSTS, LOG_ENDS, "(IIZ)V"); // (empty)
+            } else if (!afterCall.isEmpty()) {
                 CounterCalls.call(mv, isMainCode() ? COSTS : SCAFFOLDING, afterCall, "()V");
-                afterCall = "";
             }
+            formatted = afterCall.equals(FORMAT_ENDS);
+            afterCall = "";
         }
 
         public void superCallBegins(MethodVisitor mv) {

@@ -1,0 +1,98 @@
+package dev.postage.agent.boot;
+
+import static dev.postage.agent.boot.MeteredThread.CLASS;
+import static dev.postage.agent.boot.PostageMethodMeter.CALLS;
+import static dev.postage.agent.boot.PostageMethodMeter.FILE_WRITES;
+import static dev.postage.agent.boot.PostageMethodMeter.INSTRUCTIONS;
+import static dev.postage.agent.boot.PostageMethodMeter.STATEMENTS;
+import static dev.postage.agent.boot.PostageMethodMeter.THROWN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+final class PostageMethodMeterTest {
+    private static final int ORDER = 1;
+    private static final int PRICE = 2;
+
+    @RegisterExtension
+    final MeteredThread thread = new MeteredThread();
+
+    @Test
+    void chargesAMethodWithItsCallees() {
+        thread.main(ORDER, () -> {
+            thread.work(10);
+            thread.main(PRICE, () -> thread.work(100));
+            thread.main(PRICE, () -> thread.work(100));
+        });
+
+        assertThat(thread.cell(ORDER, INSTRUCTIONS)).isEqualTo(210);
+        assertThat(thread.cell(PRICE, INSTRUCTIONS)).isEqualTo(200);
+        assertThat(thread.cell(PRICE, CALLS)).isEqualTo(2);
+    }
+
+    @Test
+    void chargesADeepRecursionOnce() {
+        recurse(100);
+
+        assertThat(thread.cell(ORDER, INSTRUCTIONS)).isEqualTo(100);
+        assertThat(thread.cell(ORDER, CALLS)).isOne();
+    }
+
+    @Test
+    void endsTheCallsThatAnExceptionHasLeftOpen() {
+        thread.main(ORDER, () -> {
+            PostageMethodCosts.callBegins(CLASS, PRICE, "call");
+            thread.work(100);
+        });
+
+        assertThat(thread.meter.top).isZero();
+        assertThat(thread.cell(PRICE, INSTRUCTIONS)).isEqualTo(100);
+        assertThat(thread.cell(PRICE, THROWN)).isOne();
+        assertThat(thread.cell(ORDER, THROWN)).isZero();
+    }
+
+    @Test
+    void chargesAStatementToAllMethodsButAWriteToTheInnermost() {
+        thread.main(
+                ORDER,
+                () -> thread.main(PRICE, () -> {
+                    thread.meter.event(STATEMENTS, 1);
+                    thread.meter.event(FILE_WRITES, 1);
+                }));
+
+        assertThat(thread.cell(ORDER, STATEMENTS)).isOne();
+        assertThat(thread.cell(ORDER, FILE_WRITES)).isZero();
+        assertThat(thread.cell(PRICE, FILE_WRITES)).isOne();
+    }
+
+    @Test
+    void readsOpenCallsWithoutEndingThem() {
+        thread.main(ORDER, () -> {
+            thread.work(10);
+            assertThat(thread.meter.withOpenCalls()[thread.meter.find(CLASS, ORDER) + INSTRUCTIONS])
+                    .isEqualTo(10);
+            thread.work(5);
+        });
+
+        assertThat(thread.cell(ORDER, INSTRUCTIONS)).isEqualTo(15);
+    }
+
+    @Test
+    void startsFromZeroAfterItIsCleared() {
+        thread.main(ORDER, () -> thread.work(10));
+        thread.meter.clear();
+        thread.main(ORDER, () -> thread.work(5));
+
+        assertThat(thread.cell(ORDER, INSTRUCTIONS)).isEqualTo(5);
+    }
+
+    private void recurse(int depth) {
+        if (depth > 0) {
+            thread.main(ORDER, () -> {
+                thread.work(1);
+                recurse(depth - 1);
+            });
+        }
+    }
+}
