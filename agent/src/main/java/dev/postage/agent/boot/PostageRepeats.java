@@ -8,16 +8,13 @@ import jdk.internal.vm.annotation.DontInline;
  * watcher wants the operands, followed by {@link #ready}; it returns null otherwise.
  */
 public abstract class PostageRepeats {
-    /** A write that may go to an object which existed before. */
-    public static final int WRITE = 0;
-
     /** Something that must happen each time, such as output, or whose result may differ each time. */
     public static final int EFFECT = 1;
 
     /** Something after which no earlier result need still be valid, such as a wait or an update of the database. */
     public static final int BARRIER = 2;
 
-    /** A {@link #WRITE} that sets a field, or overwrites an array or a collection. */
+    /** Setting a field, or overwriting an array or a collection. */
     public static final int STORE = 3;
 
     /** Taking a lock. */
@@ -123,7 +120,7 @@ public abstract class PostageRepeats {
         }
     }
 
-    /** Reports a kind of change, such as a {@link #WRITE}. */
+    /** Reports a kind of change, such as a {@link #STORE}. */
     public static void changes(int kind) {
         PostageRepeats watcher = watching();
         if (watcher != null) {
@@ -194,6 +191,7 @@ public abstract class PostageRepeats {
 
     protected abstract void change(int kind);
 
+    /** The digest of a query's parameter; 0 if not all of it can be seen. */
     protected abstract long digest(Object value, long number);
 
     /** The digest of a query's text, followed by a 0 for each parameter; null for other statements. Thread-safe. */

@@ -34,6 +34,9 @@ public record RepeatedCall(
     /** It calls a logger. */
     public static final int LOGS = 32;
 
+    /** It is static, and may use the static state of a library. */
+    public static final int GLOBAL = 64;
+
     private static final String SEPARATOR = "\u0002";
 
     /** What was the same. */

@@ -2,36 +2,24 @@ package dev.postage.agent.library;
 
 /** Tells by their names what calls may do besides returning a result. Owners are internal names. Thread-safe. */
 public final class CallEffects {
-    private static final String WRITING =
-            " add put set remove clear offer poll push pop next append write merge compute"
-                    + " increment decrement getAnd compareAnd register save persist update delete insert"
-                    + " record mark reset fill sort swap shuffle accumulate retain drain arraycopy ";
-
     private static final String SENDING =
             " send publish submit execute schedule signal notify release unpark interrupt ";
     private static final String FILE_CHANGES =
             " create delete mkdir mkdirs move copy rename write set newOutputStream newBufferedWriter ";
     private static final String CLOCKS = " now currentTimeMillis nanoTime random instant millis ";
+    private static final String QUIET_LOGGING = " debug debugf debugv trace tracef tracev fine finer finest get is ";
+    private static final String CHECKS = " check require assert validate verify not is has state ";
     private static final String PLUMBING = " get put add size length charAt isEmpty iterator valueOf getClass ordinal ";
 
     private CallEffects() {}
 
-    /** Whether it may change its receiver or its arguments. */
-    public static boolean mayWrite(String owner, String name) {
-        boolean ofStream = owner.startsWith("java/io/") || owner.endsWith("Channel") || owner.endsWith("Socket");
-        return (startsWithAny(name, WRITING) && !owner.equals("java/util/Iterator"))
-                || (owner.endsWith("Map") && name.startsWith("replace"))
-                || (ofStream && startsWithAny(name, " read skip seek receive accept transfer print println printf "));
-    }
-
-    /** Whether a call that may write discards the earlier contents. */
+    /** Whether it discards the earlier contents of its receiver or an argument. */
     public static boolean overwrites(String name) {
         return startsWithAny(name, " clear fill reset ");
     }
 
     /** Whether it may change or depend on something that cannot be reached from its operands. */
     public static boolean hasHiddenEffect(String owner, String name, boolean isStatic) {
-
         return owner.contains("ThreadLocal")
                 || owner.endsWith("/Unsafe")
                 || owner.endsWith("Handle")
@@ -44,8 +32,15 @@ public final class CallEffects {
                 || CLOCKS.contains(" " + name + " ")
                 || startsWithAny(name, SENDING)
                 || (name.equals("start") && owner.startsWith("java/lang/"))
-                || (Scaffolding.logs(owner, name) && !startsWithAny(name, " debug trace fine finer finest get "))
+                || (owner.equals("java/io/PrintStream") && name.startsWith("print"))
+                || (Scaffolding.isLoggingLibrary(owner) && !startsWithAny(name, QUIET_LOGGING))
                 || (isStatic && startsWithAny(name, " set put remove clear register "));
+    }
+
+    /** Whether a static method may change a library's static state, or return part of it. */
+    public static boolean mayUseLibraryState(String owner, String name) {
+        boolean ofLanguage = owner.startsWith("java/") || owner.startsWith("kotlin/") || owner.startsWith("scala/");
+        return !ofLanguage && !startsWithAny(name, CHECKS);
     }
 
     /** Whether it waits, rolls back or changes a file, after which no earlier result need still be valid. */
@@ -59,7 +54,7 @@ public final class CallEffects {
 
     /** Whether the class with this binary name is a library's logger. */
     public static boolean isLogger(String name) {
-        return name.contains("Logger") && (name.contains("logback") || Scaffolding.logs(name.replace('.', '/'), "log"));
+        return name.contains("Logger") && Scaffolding.isLoggingLibrary(name.replace('.', '/'));
     }
 
     /** Whether it opens a file or a resource for reading. */

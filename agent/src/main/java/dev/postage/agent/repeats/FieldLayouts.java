@@ -6,15 +6,18 @@ import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import jdk.internal.misc.Unsafe;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.FieldVisitor;
+import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
@@ -27,16 +30,18 @@ public final class FieldLayouts {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final long NAME = UNSAFE.objectFieldOffset(Class.class, "name");
+    private static final long LOADER = UNSAFE.objectFieldOffset(Class.class, "classLoader");
     private static final long REFLECTION = UNSAFE.objectFieldOffset(Class.class, "reflectionData");
 
-    /** Fields of the JDK that only cache what the others say. */
+    /** Fields that only cache what the others say, in the {@link #CACHING_PACKAGES}. */
     private static final String CACHES = " hash hashCode keySet entrySet values navigableKeySet stringCache precision"
             + " stringValue offsets string status filePath bitLengthPlusOne hashCodeValue ";
 
-    private static final String AMBIGUOUS = "?";
+    private static final String CACHING_PACKAGES = " java.util java.math java.io java.net sun.nio.fs sun.util.locale ";
+    private static final String UNKNOWN = "?";
 
-    /** By class name, its fields, each as a character for the type, the name and a semicolon. */
-    private static final Map<String, String> DECLARED = new HashMap<>();
+    /** By name, the classes of each loader. */
+    private static final Map<String, List<Declared>> DECLARED = new HashMap<>();
 
     private static final Layout[] RECENT = new Layout[1 << 12];
 
@@ -44,24 +49,37 @@ public final class FieldLayouts {
     @SuppressWarnings("ArrayRecordComponent") // never compared, and read for every object of a digest
     record Layout(WeakReference<Class<?>> type, long name, long[] fields) {}
 
+    /** @param fields each as a character for the type, the name and a semicolon; or {@link #UNKNOWN} */
+    record Declared(WeakReference<ClassLoader> loader, String fields) {}
+
     private FieldLayouts() {}
 
-    /** Notes the fields of a class outside the JDK, given its binary name. */
-    public static void add(String name, byte[] classFile) {
+    /** Notes the fields of a class outside the JDK, given its binary name and the loader that defines it. */
+    public static void add(String name, ClassLoader loader, byte[] classFile) {
         Fields fields = new Fields();
         new ClassReader(classFile).accept(fields, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-        String text = fields.text.toString();
+        String text = fields.known ? fields.text.toString() : UNKNOWN;
         synchronized (DECLARED) {
-            // reading a number as a reference would crash the JVM
-            DECLARED.put(
-                    name, fields.unique && DECLARED.getOrDefault(name, text).equals(text) ? text : AMBIGUOUS);
+            List<Declared> namesakes = new ArrayList<>(1);
+            for (Declared each : DECLARED.getOrDefault(name, List.of())) {
+                if (each.loader.refersTo(loader)) {
+                    // either definition may have failed, and reading a number as a reference would crash the JVM
+                    text = each.fields.equals(text) ? text : UNKNOWN;
+                } else if (!each.loader.refersTo(null)) {
+                    namesakes.add(each);
+                }
+            }
+            namesakes.add(new Declared(new WeakReference<>(loader), text));
+            DECLARED.put(name, namesakes);
         }
     }
 
     static final class Fields extends ClassVisitor {
         private final StringBuilder text = new StringBuilder();
         private final Set<String> names = new HashSet<>();
-        private boolean unique = true;
+
+        /** False if two fields have one name, or if native code may keep part of the state. */
+        private boolean known = true;
 
         Fields() {
             super(Opcodes.ASM9);
@@ -69,10 +87,16 @@ public final class FieldLayouts {
 
         @Override
         public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
-            unique &= names.add(name);
+            known &= names.add(name);
             if ((access & Opcodes.ACC_STATIC) == 0) {
                 text.append(descriptor.charAt(0)).append(name).append(';');
             }
+            return null;
+        }
+
+        @Override
+        public MethodVisitor visitMethod(int access, String name, String descriptor, String generic, String[] thrown) {
+            known &= (access & Opcodes.ACC_NATIVE) == 0;
             return null;
         }
     }
@@ -82,15 +106,14 @@ public final class FieldLayouts {
         Layout known = RECENT[place];
         if (known == null || !known.type.refersTo(object.getClass())) {
             String name = nameOf(object.getClass());
-            boolean isEnvironment = object instanceof Class
-                    || object instanceof ClassLoader
+            boolean skipped = object instanceof ClassLoader
                     || object instanceof Thread
                     || object instanceof Module
-                    || CallEffects.isLogger(name);
-            known = new Layout(
-                    new WeakReference<>(object.getClass()),
-                    name.hashCode(),
-                    isEnvironment ? new long[0] : object instanceof Reference ? null : fieldsOf(object.getClass()));
+                    || object instanceof Reference
+                    || name.startsWith("jdk.internal.foreign.");
+            // what the user's code does with a library's logger is reported as an effect
+            long[] fields = skipped ? null : CallEffects.isLogger(name) ? new long[0] : fieldsOf(object.getClass());
+            known = new Layout(new WeakReference<>(object.getClass()), name.hashCode(), fields);
             RECENT[place] = known;
         }
         return known;
@@ -108,7 +131,7 @@ public final class FieldLayouts {
         long[] fields = {};
         for (Class<?> each = type; each != Object.class; each = each.getSuperclass()) {
             String declared = declaredBy(each);
-            if (declared.equals(AMBIGUOUS)) {
+            if (declared.equals(UNKNOWN)) {
                 return null;
             }
             for (int at = 0; at < declared.length(); at = declared.indexOf(';', at) + 1) {
@@ -122,15 +145,24 @@ public final class FieldLayouts {
 
     @SuppressWarnings("removal") // a security manager must not see the reflection
     private static String declaredBy(Class<?> type) {
-        if (System.getSecurityManager() != null || (type.getClassLoader() != null && !type.isHidden())) {
+        ClassLoader loader = (ClassLoader) UNSAFE.getReference(type, LOADER);
+        if (System.getSecurityManager() != null || (loader != null && !type.isHidden())) {
             synchronized (DECLARED) {
-                return DECLARED.getOrDefault(nameOf(type), AMBIGUOUS);
+                for (Declared each : DECLARED.getOrDefault(nameOf(type), List.of())) {
+                    if (loader != null && each.loader.refersTo(loader)) {
+                        return each.fields;
+                    }
+                }
+                return UNKNOWN;
             }
         }
+        String name = nameOf(type);
+        boolean caches = name.startsWith("java.util.concurrent.Concurrent")
+                || CACHING_PACKAGES.contains(" " + name.substring(0, Math.max(0, name.lastIndexOf('.'))) + " ");
         Object cached = UNSAFE.getAndSetReference(type, REFLECTION, null);
         StringBuilder text = new StringBuilder();
         for (Field field : type.getDeclaredFields()) {
-            if (!Modifier.isStatic(field.getModifiers()) && !CACHES.contains(" " + field.getName() + " ")) {
+            if (!Modifier.isStatic(field.getModifiers()) && !(caches && CACHES.contains(" " + field.getName() + " "))) {
                 text.append(field.getType().isPrimitive() ? field.getType().descriptorString() : "L");
                 text.append(field.getName()).append(';');
             }

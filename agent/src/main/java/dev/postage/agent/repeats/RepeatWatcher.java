@@ -8,7 +8,6 @@ import dev.postage.agent.counts.RepeatedCall;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Chooses the messages of one thread that are watched, and mutes the thread while they are examined. A message is an
@@ -41,9 +40,12 @@ public final class RepeatWatcher extends PostageRepeats {
                 WatchedSite.class,
                 WatchedSite.Tally.class,
                 WatchedCall.class,
+                WatchedCall.Outcome.class,
                 WatchedMessage.class,
                 WatchedMessage.Query.class,
                 WatchedMessage.Shared.class,
+                ReadOnlySql.class,
+                FieldLayouts.Declared.class,
                 FieldLayouts.Fields.class)) {
             Class.forName(type.getName());
         }
@@ -100,22 +102,22 @@ public final class RepeatWatcher extends PostageRepeats {
 
     private void dropThrownCalls() {
         while (message.open != null && message.open.depth >= depth) {
-            message.open = message.open.leave();
+            message.open = message.open.caller;
         }
     }
 
     @Override
     protected void messageEnds() {
         root = null;
-        stopWatching();
+        stopWatching(true);
     }
 
-    private void stopWatching() {
+    private void stopWatching(boolean atEnd) {
         if (active) {
             active = false;
             PostageThread muted = PostageThreads.mute();
             try {
-                message.close();
+                message.close(atEnd);
             } finally {
                 message = null;
                 PostageThreads.unmute(muted);
@@ -145,7 +147,7 @@ public final class RepeatWatcher extends PostageRepeats {
         try {
             WatchedCall call = message.open;
             if (call == null) {
-                message.input = StateDigest.mix(message.input, digest(operand, number));
+                message.input = StateDigest.mix(message.input, message.digest.of(operand) + number);
             } else {
                 call.operands = Arrays.copyOf(call.operands, call.operands.length + 1);
                 call.operands[call.operands.length - 1] = operand;
@@ -187,8 +189,8 @@ public final class RepeatWatcher extends PostageRepeats {
     @Override
     protected void shares(Object value) {
         if (++reads > MOST_READS) {
-            stopWatching();
-        } else if (message.open != null && !(value instanceof String)) {
+            stopWatching(false);
+        } else if (message.open != null) {
             PostageThread muted = PostageThreads.mute();
             try {
                 message.share(value);
@@ -216,8 +218,7 @@ public final class RepeatWatcher extends PostageRepeats {
         if (isPurpose) {
             call.site.spoilt = true;
         }
-        message.writes++;
-        message.effects += kind == WRITE || kind == STORE ? 0 : 1;
+        message.effects += kind == STORE ? 0 : 1;
         if (kind == BARRIER) {
             message.interrupted = true;
             statement(null);
@@ -228,7 +229,9 @@ public final class RepeatWatcher extends PostageRepeats {
     protected long digest(Object value, long number) {
         PostageThread muted = PostageThreads.mute();
         try {
-            return StateDigest.mix(message.digest.of(value), number) | 1;
+            int omissions = message.digest.omissions;
+            long digest = StateDigest.mix(message.digest.of(value), number) | 1;
+            return message.digest.omissions == omissions ? digest : 0;
         } finally {
             PostageThreads.unmute(muted);
         }
@@ -238,29 +241,14 @@ public final class RepeatWatcher extends PostageRepeats {
     protected long[] query(String sql) {
         PostageThread muted = PostageThreads.mute();
         try {
-            String text = sql.trim().toLowerCase(Locale.ROOT).replace('\n', ' ').replace('\t', ' ');
-            text = text.startsWith("/*")
-                    ? text.substring(text.indexOf("*/") + 2).trim()
-                    : text;
-            for (String word : List.of(
-                    " for ",
-                    "nextval",
-                    "_lock(",
-                    "rand(",
-                    "random(",
-                    "uuid(",
-                    " into ",
-                    " update ",
-                    "(update ",
-                    "delete from ",
-                    "_id(")) {
-                text = text.contains(word) ? "" : text;
+            if (!ReadOnlySql.matches(sql)) {
+                return null;
             }
-            long[] digests = new long[1 + text.length() - text.replace("?", "").length()];
+            long[] digests = new long[1 + sql.length() - sql.replace("?", "").length()];
             for (int i = 0; i < sql.length(); i++) {
                 digests[0] = StateDigest.mix(digests[0], sql.charAt(i));
             }
-            return (text.startsWith("select") || text.startsWith("with")) && text.contains("from") ? digests : null;
+            return digests;
         } finally {
             PostageThreads.unmute(muted);
         }

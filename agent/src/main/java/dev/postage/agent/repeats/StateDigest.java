@@ -17,6 +17,9 @@ final class StateDigest {
     private static final int MOST_OBJECTS = 256;
     private static final int MOST_ELEMENTS = 4_096;
 
+    /** A whole document is often passed as one string. */
+    private static final int MOST_STRING_BYTES = 65_536;
+
     /** Grows whenever a digest has to leave something out. */
     int omissions;
 
@@ -62,10 +65,7 @@ final class StateDigest {
         if (object == null) {
             add(-1);
         } else if (object instanceof String) {
-            // the rest of a long string cannot change
-            int before = omissions;
-            primitives(UNSAFE.getReference(object, STRING_BYTES));
-            omissions = before;
+            primitives(UNSAFE.getReference(object, STRING_BYTES), MOST_STRING_BYTES);
         } else {
             int link = links[chainOf(object)];
             while (link > 0 && queue[link - 1] != object) {
@@ -90,13 +90,13 @@ final class StateDigest {
 
     private void contents(Object object) {
         if (object instanceof Object[] elements) {
-            for (int i = 0, end = limited(elements.length); i < end; i++) {
+            for (int i = 0, end = limited(elements.length, MOST_ELEMENTS); i < end; i++) {
                 reference(elements[i]);
             }
         } else if (object instanceof Class<?> type) {
             add(FieldLayouts.nameOf(type).hashCode());
         } else if (object.getClass().isArray()) {
-            primitives(object);
+            primitives(object, MOST_ELEMENTS);
         } else {
             FieldLayouts.Layout layout = FieldLayouts.of(object);
             add(layout.name());
@@ -122,14 +122,14 @@ final class StateDigest {
     }
 
     /** The numbers are the type codes of {@code newarray} with the same size. */
-    private void primitives(Object array) {
+    private void primitives(Object array, int most) {
         int type = array instanceof byte[] || array instanceof boolean[]
                 ? 8
                 : array instanceof char[] || array instanceof short[]
                         ? 9
                         : array instanceof int[] || array instanceof float[] ? 10 : 11;
         long offset = PostageLayout.arrayBase[type];
-        long end = offset + ((long) limited(Array.getLength(array)) << PostageLayout.arrayShift[type]);
+        long end = offset + ((long) limited(Array.getLength(array), most) << PostageLayout.arrayShift[type]);
         for (; offset + Integer.BYTES <= end; offset += Integer.BYTES) {
             add(UNSAFE.getInt(array, offset));
         }
@@ -138,12 +138,9 @@ final class StateDigest {
         }
     }
 
-    private int limited(int length) {
+    private int limited(int length, int most) {
         add(length);
-        if (length <= MOST_ELEMENTS) {
-            return length;
-        }
-        omissions++;
-        return MOST_ELEMENTS;
+        omissions += length > most ? 1 : 0;
+        return Math.min(length, most);
     }
 }

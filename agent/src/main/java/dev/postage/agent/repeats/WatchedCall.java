@@ -1,11 +1,19 @@
 package dev.postage.agent.repeats;
 
 import dev.postage.agent.counts.RepeatedCall;
-import java.lang.ref.SoftReference;
-import java.util.Arrays;
+import java.lang.ref.WeakReference;
 
-/** One call in a watched message. Its operands and result are kept until that message ends or the heap is full. */
+/** One call in a watched message. Once it has begun, it refers to its operands and result only weakly. */
 final class WatchedCall {
+    private static final Object[] NONE = {};
+
+    /** What has become of a result since the call returned. */
+    enum Outcome {
+        UNCHANGED,
+        CHANGED,
+        UNKNOWN
+    }
+
     final WatchedSite site;
 
     /** The enclosing call, or null. */
@@ -14,8 +22,8 @@ final class WatchedCall {
     /** How many of the user's methods were on the stack. */
     final int depth;
 
-    /** Null stands for a primitive too. */
-    Object[] operands = {};
+    /** Null stands for a primitive too. Empty once the call has begun. */
+    Object[] operands = NONE;
 
     /** A digest of the primitive operands. */
     long numbers;
@@ -42,11 +50,13 @@ final class WatchedCall {
     /** A digest of the primitive static fields that it read. */
     long statics;
 
-    /** Once it has ended, its operands followed by its result. */
-    private SoftReference<Object[]> kept;
+    /** The operands of a call that is compared, with null where {@link #operands} had it. */
+    private WeakReference<?>[] kept;
+
+    /** Null if it cannot change. */
+    private WeakReference<Object> result;
 
     // the watcher's running totals when it began
-    int writes;
     int effects;
     int omissions;
     int methods;
@@ -59,27 +69,43 @@ final class WatchedCall {
         this.inRepeat = caller != null && caller.inRepeat;
     }
 
-    void keep(Object result) {
-        Object[] values = Arrays.copyOf(operands, operands.length + 1);
-        values[operands.length] = result;
-        kept = new SoftReference<>(values);
+    /** Lets go of the operands, which the callee may drop long before it returns. */
+    void release() {
+        kept = new WeakReference<?>[compared ? operands.length : 0];
+        for (int i = 0; i < kept.length; i++) {
+            kept[i] = operands[i] == null ? null : new WeakReference<>(operands[i]);
+        }
+        operands = NONE;
     }
 
-    /** Lets go of the operands, which its callees would otherwise keep alive. Returns the caller. */
-    WatchedCall leave() {
-        operands = null;
-        return caller;
+    /** The operands of a call that is compared; null if one has been collected. */
+    Object[] survivingOperands() {
+        Object[] values = new Object[kept.length];
+        for (int i = 0; i < kept.length; i++) {
+            values[i] = kept[i] == null ? null : kept[i].get();
+            if (kept[i] != null && values[i] == null) {
+                return null;
+            }
+        }
+        return values;
     }
 
-    /** Whether the result that it has kept may have changed. */
-    boolean hasOtherResult(StateDigest digest) {
-        Object[] values = kept.get();
-        return values == null || (values[values.length - 1] != null && digest.of(values[values.length - 1]) != output);
+    void keep(Object value) {
+        result = value == null || value instanceof String ? null : new WeakReference<>(value);
     }
 
-    long digestOfInput(StateDigest digest) {
+    /** @param atEnd false if the message goes on unwatched */
+    Outcome checkResult(StateDigest digest, boolean atEnd) {
+        Object value = result == null ? null : result.get();
+        if (value != null && digest.of(value) != output) {
+            return Outcome.CHANGED;
+        }
+        return result == null || (value != null && atEnd) ? Outcome.UNCHANGED : Outcome.UNKNOWN;
+    }
+
+    long digestOf(Object[] values, StateDigest digest) {
         long hash = numbers;
-        for (Object operand : operands) {
+        for (Object operand : values) {
             hash = StateDigest.mix(hash, digest.of(operand));
         }
         return hash;
@@ -87,12 +113,11 @@ final class WatchedCall {
 
     /** Other objects than values must be identical, because tests often use several that are equal by chance. */
     boolean hasInputOf(WatchedCall other) {
-        Object[] earlier = input == other.input ? other.kept.get() : null;
-        boolean same = earlier != null && operands.length + 1 == earlier.length;
+        boolean same = input == other.input && operands.length == other.kept.length;
         for (int i = 0; same && i < operands.length; i++) {
             Object operand = operands[i];
-            same = operand == earlier[i]
-                    || (operand instanceof String && operand.equals(earlier[i]))
+            same = operand == (other.kept[i] == null ? null : other.kept[i].get())
+                    || operand instanceof String
                     || operand instanceof Number
                     || operand instanceof Object[];
         }

@@ -1,7 +1,8 @@
 package dev.postage.agent.repeats;
 
-import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.counts.RepeatedCall;
+import dev.postage.agent.repeats.WatchedCall.Outcome;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,6 +10,19 @@ import java.util.List;
 /**
  * Compares the calls of one message. A call has changed nothing if it had no known effect, and its operands and the
  * static objects that it read have the same digests afterwards. Callers must be muted.
+ *
+ * <p>Advice to drop a needed call breaks the program, and watching must not break it either. The hazards are these:
+ *
+ * <ul>
+ *   <li>A digest leaves out what lies beyond its limits, in skipped fields or outside the heap. That may have changed,
+ *       so one omission during a call rules its site out.
+ *   <li>Any object may hold much memory, or come to hold it later. Soft references are not cleared when direct memory
+ *       runs out, so all references to the program's objects are weak. What has been collected proves nothing.
+ *   <li>The caller may change a result, which could then not be shared. {@link #close} checks each one again.
+ * </ul>
+ *
+ * <p>It assumes that digests do not collide, that the messages which are not watched resemble the others, and that a
+ * library changes its static state only in static methods without a result, or through the objects that it hands out.
  */
 final class WatchedMessage {
     private static final int MOST_CALLS = 2_000;
@@ -25,7 +39,6 @@ final class WatchedMessage {
     boolean interrupted;
 
     // running totals
-    int writes;
     int effects;
     int methods;
     long statics;
@@ -38,7 +51,7 @@ final class WatchedMessage {
     private int calls;
 
     /** The JDBC connection that the user's code has used last, or null. */
-    private Object connection;
+    private WeakReference<Object> connection;
 
     private final List<Query> queries = new ArrayList<>();
     private final List<Shared> shared = new ArrayList<>();
@@ -46,7 +59,7 @@ final class WatchedMessage {
     record Query(long text, long parameters, WatchedCall call) {}
 
     /** An object from a static field, with its digest when it was read. */
-    record Shared(Object value, long state) {}
+    record Shared(WeakReference<Object> value, long state) {}
 
     /** An inner call gets only part of what its caller has left, so that a large call cannot hide its own repeat. */
     boolean isFull() {
@@ -61,7 +74,6 @@ final class WatchedMessage {
             call.site.takesText(digest.of(text));
         }
         call.lastCall = (calls + (call.caller == null ? MOST_CALLS : call.caller.lastCall) * 3) / 4;
-        call.writes = writes;
         call.effects = effects;
         call.methods = methods;
         call.statics = statics;
@@ -74,10 +86,11 @@ final class WatchedMessage {
         calls++;
         if (call.compared) {
             long steps = digest.steps;
-            call.input = call.digestOfInput(digest);
+            call.input = call.digestOf(call.operands, digest);
             call.site.steps += digest.steps - steps;
             findOriginal(call);
         }
+        call.release();
     }
 
     /** Connections that are open side by side may lead to different databases. */
@@ -85,10 +98,10 @@ final class WatchedMessage {
         if (call.site.connects) {
             connection = null;
         } else if (call.site.usesConnection) {
-            if (connection != null && connection != call.operands[0]) {
+            if (connection != null && !connection.refersTo(call.operands[0])) {
                 queries.clear();
             }
-            connection = call.operands[0];
+            connection = new WeakReference<>(call.operands[0]);
         }
     }
 
@@ -117,40 +130,50 @@ final class WatchedMessage {
             // a stream is never the same twice
             call.site.runsWithFixedOperands(call.input, 0, input, call.fixedCaller());
         } else if (call.compared) {
-            long steps = digest.steps;
-            call.site.spoilt |= hasChangedSomething(call);
-            call.keep(result);
-            call.output = digest.of(result) + number;
-            call.site.steps += digest.steps - steps;
+            examine(call, result, number);
+        }
+        open = call.caller;
+        noteLibraryState(call, result);
+    }
+
+    /** No operand of the enclosing calls leads to what a logger writes, or to the static fields of a library. */
+    private void noteLibraryState(WatchedCall call, Object result) {
+        boolean isVoid = call.site.has(RepeatedCall.VOID);
+        if (call.site.has(RepeatedCall.LOGS)) {
+            effects += isVoid && call.cost >= WatchedSite.CHEAP ? 1 : 0;
+        } else if (call.site.has(RepeatedCall.GLOBAL) && methods == call.methods) {
+            effects += isVoid ? 1 : 0;
+            share(result);
+        }
+    }
+
+    private void examine(WatchedCall call, Object result, long number) {
+        long steps = digest.steps;
+        Object[] operands = call.survivingOperands();
+        call.keep(result);
+        call.output = digest.of(result) + number;
+        call.site.spoilt |= hasChangedSomething(call)
+                || (operands != null && call.digestOf(operands, digest) != call.input)
+                || digest.omissions != call.omissions;
+        call.site.steps += digest.steps - steps;
+        if (operands != null) {
             compare(call);
         }
-        open = call.leave();
     }
 
     private boolean hasChangedSomething(WatchedCall call) {
         // a library's method without a result is only called for its effect
-        if (effects != call.effects || (call.site.has(RepeatedCall.VOID) && methods == call.methods)) {
-            return true;
+        boolean changed = effects != call.effects || (call.site.has(RepeatedCall.VOID) && methods == call.methods);
+        for (int i = call.shared; !changed && i < shared.size(); i++) {
+            changed = digest.of(shared.get(i).value.get()) != shared.get(i).state;
         }
-        for (int i = call.shared; i < shared.size(); i++) {
-            if (digest.of(shared.get(i).value) != shared.get(i).state) {
-                return true;
-            }
-        }
-        // with meters that are not by line, only the changed files report their writes
-        boolean mayHaveWritten = writes != call.writes || (PostageMethodCosts.on && !PostageMethodCosts.byLine);
-        return call.digestOfInput(digest) != call.input || (mayHaveWritten && digest.omissions != call.omissions);
+        return changed;
     }
 
     private void compare(WatchedCall call) {
         WatchedSite site = call.site;
         WatchedCall original = call.original;
         site.spoilt |= original != null && (original.output != call.output || original.statics != call.statics);
-        // a check has no result that would show a change beyond the digest
-        site.spoilt |= original != null
-                && site.has(RepeatedCall.VOID)
-                && original.writes != call.writes
-                && digest.omissions != call.omissions;
         if (site.spoilt) {
             return;
         }
@@ -169,12 +192,12 @@ final class WatchedMessage {
         while (call != null && !call.compared) {
             call = call.caller;
         }
-        boolean known = call == null;
+        boolean known = call == null || value == null || value instanceof String;
         for (int i = shared.size() - 1; !known && i >= call.shared; i--) {
-            known = shared.get(i).value == value;
+            known = shared.get(i).value.refersTo(value);
         }
         if (!known) {
-            shared.add(new Shared(value, digest.of(value)));
+            shared.add(new Shared(new WeakReference<>(value), digest.of(value)));
             calls++;
         }
     }
@@ -215,18 +238,21 @@ final class WatchedMessage {
         queries.clear();
     }
 
-    /** Rules out the calls whose results have been changed since. */
-    void close() {
+    /**
+     * Checks whether the results have been changed since.
+     *
+     * @param atEnd false if the message goes on unwatched
+     */
+    void close(boolean atEnd) {
         for (int i = 0; i < size; i++) {
             WatchedCall call = ended[i];
             if (call.original != null || call.site.has(RepeatedCall.FIXED)) {
+                Outcome own = call.checkResult(digest, atEnd);
+                Outcome first = call.original == null ? own : call.original.checkResult(digest, atEnd);
                 call.site.resultChanged |=
-                        (interrupted && call.original == null) || hasOtherResult(call) || hasOtherResult(call.original);
+                        (interrupted && call.original == null) || own == Outcome.CHANGED || first == Outcome.CHANGED;
+                call.site.resultLasted |= own == Outcome.UNCHANGED && first == Outcome.UNCHANGED;
             }
         }
-    }
-
-    private boolean hasOtherResult(WatchedCall call) {
-        return call != null && call.hasOtherResult(digest);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 /** What has been seen of one call in the code, or how often a method began a message. Races only lose a sample. */
 final class WatchedSite {
     /** A call below this many instructions is not worth passing a result around. */
-    private static final int CHEAP = 150;
+    static final int CHEAP = 150;
 
     private static final int CALLS_UNTIL_CHEAP = 16;
     private static final int MOST_STEPS = 500_000;
@@ -44,6 +44,9 @@ final class WatchedSite {
     /** Whether a result was changed later, and so could not have been shared. */
     boolean resultChanged;
 
+    /** Whether a result has been seen unchanged at the end of its message. */
+    boolean resultLasted;
+
     private final Tally constant = new Tally();
     private final Tally text = new Tally();
     private final Tally sample = new Tally();
@@ -52,6 +55,7 @@ final class WatchedSite {
     private long firstText;
     private long firstInput;
     private boolean inputVaried;
+    private boolean outcomeVaried;
     private long latestCost;
 
     /** The numbers of a {@link RepeatedCall}. */
@@ -149,9 +153,8 @@ final class WatchedSite {
             firstInput = input;
         }
         inputVaried |= input != firstInput;
-        if (outcome != firstOutcome) {
-            constant.times = Long.MIN_VALUE;
-        } else if (isSameCost(cost, latestCost)) {
+        outcomeVaried |= outcome != firstOutcome;
+        if (isSameCost(cost, latestCost)) {
             constant.add(enclosing, cost);
         }
         latestCost = cost;
@@ -180,15 +183,15 @@ final class WatchedSite {
             return;
         }
         if (has(RepeatedCall.OPENS)) {
-            lines.append(inputVaried && !spoilt ? line(RepeatedCall.Kind.FILE, constant) : "");
+            lines.append(inputVaried && !outcomeVaried && !spoilt ? line(RepeatedCall.Kind.FILE, constant) : "");
             return;
         }
-        boolean pure = !spoilt && !resultChanged;
+        boolean pure = !spoilt && !resultChanged && resultLasted;
         lines.append(line(RepeatedCall.Kind.QUERY, queries)).append(line(RepeatedCall.Kind.TEXT, text));
         lines.append(pure ? line(RepeatedCall.Kind.REPEAT, repeats) : "");
         // a test may well build the same object each time
-        lines.append(
-                pure && (inputVaried || !has(RepeatedCall.OF_THIS)) ? line(RepeatedCall.Kind.CONSTANT, constant) : "");
+        boolean fixed = !outcomeVaried && (inputVaried || !has(RepeatedCall.OF_THIS));
+        lines.append(pure && fixed ? line(RepeatedCall.Kind.CONSTANT, constant) : "");
     }
 
     private String line(RepeatedCall.Kind kind, Tally tally) {

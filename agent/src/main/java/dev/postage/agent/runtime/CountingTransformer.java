@@ -239,7 +239,7 @@ public final class CountingTransformer implements ClassFileTransformer {
                 startupWriter.get().add(className, classFile, instrumented);
             }
             if (PostageRepeats.first != null && loader.isPresent() && source != Source.HIDDEN) {
-                FieldLayouts.add(name, classFile);
+                FieldLayouts.add(name, loader.get(), classFile);
             }
             oversized.add(name, instrumented);
             libraries.inspect(className, classFile);

@@ -9,17 +9,25 @@ final class CallEffectsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "java/util/List, addAll, true",
-        "app/Customer, address, false",
-        "java/util/Random, nextInt, true",
-        "java/util/Iterator, next, false",
-        "java/util/Map, replaceAll, true",
-        "java/lang/String, replaceAll, false",
-        "java/io/DataInput, readByte, true",
-        "com/fasterxml/jackson/databind/ObjectMapper, readTree, false"
+        "io/micrometer/core/instrument/Metrics, counter, true",
+        "com/google/common/base/Preconditions, checkArgument, false",
+        "app/Shop, checkout, true",
+        "java/util/Arrays, sort, false"
     })
-    void tellsWhichCallsMayChangeTheirOperands(String owner, String name, boolean writes) {
-        assertThat(CallEffects.mayWrite(owner, name)).isEqualTo(writes);
+    void tellsWhichStaticCallsMayUseALibrarysState(String owner, String name, boolean uses) {
+        assertThat(CallEffects.mayUseLibraryState(owner, name)).isEqualTo(uses);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "java.util.logging.Logger, true",
+        "ch.qos.logback.classic.Logger, true",
+        "java.util.logging.MemoryHandler, false",
+        "shop.logging.AuditLogger, false",
+        "shop.logback.AuditLogger, false"
+    })
+    void takesOnlyTheClassesOfLibrariesForLoggers(String name, boolean logger) {
+        assertThat(CallEffects.isLogger(name)).isEqualTo(logger);
     }
 
     @ParameterizedTest
@@ -34,6 +42,8 @@ final class CallEffectsTest {
         "java/util/Locale, setDefault, true, true",
         "java/util/Calendar, setTime, false, false",
         "org/slf4j/Logger, warn, false, true",
+        "java/util/logging/Logger, addHandler, false, true",
+        "org/slf4j/Logger, isInfoEnabled, false, false",
         "org/slf4j/Logger, debug, false, false"
     })
     void tellsWhichCallsReachBeyondTheirOperands(String owner, String name, boolean isStatic, boolean hidden) {

@@ -6,16 +6,20 @@ import dev.postage.agent.boot.PostageLayout;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.SourceSite;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import jdk.internal.misc.Unsafe;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays the calls of one line to a message, as instrumented code would. */
 final class WatchedMessageTest {
@@ -76,10 +80,109 @@ final class WatchedMessageTest {
 
     @ParameterizedTest
     @CsvSource({"4096, 1", "4097, 0"})
-    void aWriteIsOnlyHarmlessIfTheWholeOperandWasSeen(int length, long repeats) {
-        callTwice(new byte[length], () -> ++message.writes > 0);
+    void aCallIsOnlyHarmlessIfTheWholeOperandWasSeen(int length, long repeats) {
+        callTwice(new byte[length], () -> true);
 
         assertThat(found(RepeatedCall.Kind.REPEAT)).isEqualTo(repeats);
+    }
+
+    static Stream<Object> partlySeen() {
+        return Stream.of(
+                new Thread(),
+                ClassLoader.getSystemClassLoader(),
+                new WeakReference<>("tea"),
+                ByteBuffer.allocateDirect(8),
+                Stream.generate(Object::new).limit(300).toList(),
+                "t".repeat(70_000));
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("partlySeen")
+    void anOperandThatIsPartlySeenMayHaveChanged(Object operand) {
+        callTwice(operand, () -> true);
+
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isZero();
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("partlySeen")
+    void aResultThatIsPartlySeenMayHaveChanged(Object result) {
+        callTwice("tea", () -> result);
+
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 1", "b, 0"})
+    void comparesLongStringsToTheirEnd(String end, long repeats) {
+        call("t".repeat(10_000) + "a", () -> true);
+        call("t".repeat(10_000) + end, () -> true);
+
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isEqualTo(repeats);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 1", "2000, 0"})
+    void aLogLineThatIsWrittenIsNeeded(long instructions, long repeats) {
+        callTwice("tea", () -> callLibrary(RepeatedCall.LOGS | RepeatedCall.VOID, instructions, null));
+
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isEqualTo(repeats);
+    }
+
+    @Test
+    void aLibrarysStaticMethodWithoutAResultIsNeeded() {
+        callTwice("tea", () -> callLibrary(RepeatedCall.GLOBAL | RepeatedCall.VOID, 20, null));
+
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void aCallThatChangesALibrarysSingletonIsNeeded(int added, long repeats) {
+        AtomicInteger counter = new AtomicInteger();
+        callTwice("tea", () -> callLibrary(RepeatedCall.GLOBAL, 20, counter) && counter.addAndGet(added) >= 0);
+
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isEqualTo(repeats);
+    }
+
+    @Test
+    void keepsNoObjectAliveEvenWhileItsCallIsOpen() {
+        List<WeakReference<Object>> pages = new ArrayList<>();
+        Supplier<Object> page = () -> {
+            Object bytes = new byte[8];
+            pages.add(new WeakReference<>(bytes));
+            return bytes;
+        };
+        call(page.get(), page);
+        begin(WatchedSite.of(0, line, name, traits), cost, page.get());
+        message.share(page.get());
+
+        System.gc();
+
+        assertThat(pages).hasSize(4).allMatch(each -> each.refersTo(null));
+    }
+
+    @Test
+    void aResultThatHasBeenCollectedProvesNothing() {
+        callTwice("tea", () -> new byte[8]);
+        System.gc();
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isZero();
+
+        message = new WatchedMessage();
+        byte[] kept = new byte[8];
+        callTwice("tea", () -> kept);
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isEqualTo(2);
+        assertThat(kept).containsOnly(0);
+    }
+
+    @Test
+    void aResultMayChangeAfterTheWatcherHasGivenUp() {
+        List<String> result = new ArrayList<>();
+        callTwice("tea", () -> result);
+        message.close(false);
+        message = new WatchedMessage();
+
+        assertThat(found(RepeatedCall.Kind.REPEAT)).isZero();
     }
 
     @Test
@@ -127,6 +230,17 @@ final class WatchedMessageTest {
         assertThat(found(RepeatedCall.Kind.CONSTANT)).isEqualTo(repeats);
     }
 
+    @Test
+    void aResultThatHasVariedOnceIsNoConstant() {
+        traits = RepeatedCall.FIXED;
+        for (int result : List.of(3, 4, 3, 3, 3)) {
+            message = new WatchedMessage();
+            call("rules", () -> result);
+        }
+
+        assertThat(found(RepeatedCall.Kind.CONSTANT)).isZero();
+    }
+
     private void query(long parameter) {
         call("select", () -> {
             message.effects++;
@@ -141,15 +255,25 @@ final class WatchedMessageTest {
     }
 
     private void call(Object operand, Supplier<Object> callee) {
-        message.open = new WatchedCall(WatchedSite.of(0, line, name, traits), null, 1);
-        message.open.operands = new Object[] {operand};
-        message.open.cost = cost;
-        message.begin();
+        begin(WatchedSite.of(0, line, name, traits), cost, operand);
         message.end(callee.get(), 0);
     }
 
+    private boolean callLibrary(int kind, long instructions, Object result) {
+        begin(WatchedSite.of(1, line, name.replace("Till#price", "Library#run"), kind), instructions, "text");
+        message.end(result, 0);
+        return true;
+    }
+
+    private void begin(WatchedSite site, long instructions, Object operand) {
+        message.open = new WatchedCall(site, message.open, 1);
+        message.open.operands = new Object[] {operand};
+        message.open.cost = instructions;
+        message.begin();
+    }
+
     private long found(RepeatedCall.Kind kind) {
-        message.close();
+        message.close(true);
         return RepeatedCall.in(Map.of(RepeatedCall.ENTRY, WatchedSite.findings())).stream()
                 .filter(call -> call.kind() == kind && call.call().equals(name))
                 .mapToLong(RepeatedCall::times)

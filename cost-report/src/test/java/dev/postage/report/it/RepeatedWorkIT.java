@@ -143,6 +143,24 @@ final class RepeatedWorkIT {
                 void checksUnderALock(int n) { sum(n); synchronized (this) { sum(n); } }
                 void wipes(int n) { wipe(); if (n < 0) seen[0] = 1; wipe(); }
                 void fillsTheHeap() { for (int i = 50; i < 250; i++) chunk(i); }
+                static byte[] page;
+                static int readsPages() {
+                    int h = 0; for (int i = 0; i < 150; i++) { page = new byte[4 << 20]; h += page[i]; } return h;
+                }
+                void fillsAStaticField() { readsPages(); }
+                static int header(java.nio.ByteBuffer page) { return sum(100 + page.position()); }
+                void fillsDirectMemory() {
+                    for (int i = 0; i < 150; i++) header(java.nio.ByteBuffer.allocateDirect(4 << 20).position(i));
+                }
+                static class Packer extends Thread {
+                    int packed;
+                    boolean pack(int n) { for (int i = 0; i < n; i++) packed++; return true; }
+                }
+                void packsTwice(Packer packer, int n) { packer.pack(n); packer.pack(n); }
+                static boolean draw(Connection db) throws Exception {
+                    return db.createStatement().executeQuery("select secure_rand(1) from dual").next();
+                }
+                void drawsTwice(Connection db) throws Exception { draw(db); draw(db); }
                 void twoDatabases(Connection a, Connection b, int n) throws Exception { ask(a, n); ask(b, n); }
                 void rollsBack(Connection db, int n) throws Exception { ask(db, n); db.rollback(); ask(db, n); }
                 void asksTwice(Connection db, int n) throws Exception { ask(db, n); ask(db, n); }
@@ -188,11 +206,12 @@ final class RepeatedWorkIT {
                 var a = java.sql.DriverManager.getConnection("jdbc:h2:mem:");
                 var b = java.sql.DriverManager.getConnection("jdbc:h2:mem:");
                 Work work = new Work();
-                work.fillsTheHeap();
+                work.fillsTheHeap(); work.fillsAStaticField(); work.fillsDirectMemory();
                 for (int n = 2000; n < 2020; n++) {
                     work.changesAStatic(n); work.checksUnderALock(n); work.wipes(n); work.twoDatabases(a, b, n);
                     work.rollsBack(a, n); work.asksTwice(a, n); work.reads(n); work.logsACommand(n);
                     work.logsLittle(n); work.sharesACallee(n); work.counts(n); work.fills(n);
+                    work.packsTwice(new Work.Packer(), n); work.drawsTwice(a);
                 }
                 """);
         shop.postage("count", "--json", "../r.json").ends(0);

@@ -20,7 +20,6 @@ public final class RepeatEmitter implements MetricEmitter {
     private static final String OBJECT = "Ljava/lang/Object;";
 
     // the kinds of change, as in that class
-    private static final int WRITE = 0;
     private static final int EFFECT = 1;
     private static final int BARRIER = 2;
     private static final int STORE = 3;
@@ -114,9 +113,9 @@ public final class RepeatEmitter implements MetricEmitter {
                 && (opcode < Opcodes.INVOKEVIRTUAL || opcode > Opcodes.INVOKEDYNAMIC)) {
             fixedValues = 0;
         }
-        if (watchesCalls && opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
-            // most arrays of objects hold varargs
-            changes(code, opcode == Opcodes.AASTORE ? WRITE : STORE);
+        if (watchesCalls && opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && opcode != Opcodes.AASTORE) {
+            // most arrays of objects only hold varargs
+            changes(code, STORE);
         } else if (watchesCalls && opcode == Opcodes.MONITORENTER) {
             changes(code, LOCK);
         }
@@ -164,6 +163,8 @@ public final class RepeatEmitter implements MetricEmitter {
             boolean opens = CallEffects.opens(call.owner(), call.name())
                     || ((traits & RepeatedCall.FIXED) != 0 && CallEffects.readsFile(call.owner(), call.name()));
             boolean logs = Scaffolding.logs(call.owner(), call.name());
+            boolean global = isStatic && CallEffects.mayUseLibraryState(call.owner(), call.name());
+            traits |= global ? RepeatedCall.GLOBAL : 0;
             watch(code, call, traits | (opens ? RepeatedCall.OPENS : 0) | (logs ? RepeatedCall.LOGS : 0));
         }
         if (isStatic && call.owner().equals(plan.className())) {
@@ -174,8 +175,8 @@ public final class RepeatEmitter implements MetricEmitter {
             changes(code, BARRIER);
         } else if (CallEffects.hasHiddenEffect(call.owner(), call.name(), isStatic)) {
             changes(code, EFFECT);
-        } else if (watchesCalls && CallEffects.mayWrite(call.owner(), call.name())) {
-            changes(code, CallEffects.overwrites(call.name()) ? STORE : WRITE);
+        } else if (watchesCalls && CallEffects.overwrites(call.name())) {
+            changes(code, STORE);
         } else if (watchesCalls && call.name().equals("lock")) {
             changes(code, LOCK);
         }
