@@ -3,6 +3,7 @@ package dev.postage.report.cost.code;
 import dev.postage.agent.counts.SourceSite;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -38,12 +39,13 @@ public final class LogArguments {
         return found;
     }
 
-    /** Whether a method sets a field that outlives it, or adds to or takes from an object in one. */
+    /** Whether a method sets a field or an element that outlives it, or adds to or takes from an object in one. */
     public static boolean changesState(MethodNode method) {
         ValueFlow flow = new ValueFlow(method);
         return !method.name.equals("<init>")
                 && flow.code.stream().anyMatch(each -> {
                     boolean writes = each.getOpcode() == Opcodes.PUTFIELD
+                            || (each.getOpcode() >= Opcodes.IASTORE && each.getOpcode() <= Opcodes.SASTORE)
                             || (each instanceof MethodInsnNode call
                                     && call.name.matches(MUTATOR)
                                     && !call.owner.startsWith("java/math/")
@@ -53,9 +55,29 @@ public final class LogArguments {
                 });
     }
 
-    /** The same for any method of a class with this name. */
-    public static boolean changesState(CompiledClass type, String name) {
-        return type.parse().methods.stream().anyMatch(method -> method.name.equals(name) && changesState(method));
+    /**
+     * The same for any method with the callee's name, and for all that those call in these classes.
+     *
+     * @param callee as in a {@link SourceSite}
+     * @param classes by binary name
+     */
+    public static boolean changesState(String callee, Map<String, CompiledClass> classes) {
+        Function<String, Stream<String>> callees = name -> methodsNamed(name, classes)
+                .flatMap(method -> Stream.of(method.instructions.toArray()))
+                .filter(MethodInsnNode.class::isInstance)
+                .map(call -> ValueFlow.siteOf(call).callee());
+        return ValueFlow.closure(List.of(callee), callees).stream()
+                .flatMap(name -> methodsNamed(name, classes))
+                .anyMatch(LogArguments::changesState);
+    }
+
+    /** Includes those of the superclasses and interfaces. */
+    private static Stream<MethodNode> methodsNamed(String callee, Map<String, CompiledClass> classes) {
+        String[] name = callee.split("#", 2);
+        return Stream.ofNullable(classes.get(name[0]))
+                .flatMap(type -> Stream.concat(
+                        type.parse().methods.stream().filter(method -> method.name.equals(name[1])),
+                        type.parents().flatMap(parent -> methodsNamed(parent + "#" + name[1], classes))));
     }
 
     private static Set<AbstractInsnNode> onlyFor(List<AbstractInsnNode> logs, ValueFlow flow) {

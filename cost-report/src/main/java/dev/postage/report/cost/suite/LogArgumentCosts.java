@@ -49,7 +49,8 @@ final class LogArgumentCosts {
     private Stream<SourceSite> argumentsOf(SourceSite log, EditedMethod method) {
         List<MethodNode> code = log.callee().contains("Log") ? method.code() : List.of();
         return LogArguments.find(code, MethodCost.lineAndCallee(log)::equals, site -> site).stream()
-                .filter(site -> classes.containsKey(classOf(site)) && !changesState(site));
+                .filter(site ->
+                        classes.containsKey(classOf(site)) && !LogArguments.changesState(site.callee(), classes));
     }
 
     private long costPerCall(MethodKey caller, SourceSite site, long calls) {
@@ -68,11 +69,6 @@ final class LogArgumentCosts {
                         .equals(Optional.of(site)))
                 .max(Comparator.comparingLong(RepeatedCall::times))
                 .map(sample -> sample.instructions() / Math.max(1, sample.times()));
-    }
-
-    private boolean changesState(SourceSite call) {
-        return LogArguments.changesState(
-                classes.get(classOf(call)), call.callee().split("#", 2)[1]);
     }
 
     private static String classOf(SourceSite call) {

@@ -1,6 +1,7 @@
 package dev.postage.report.cost.waste;
 
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.agent.library.Scaffolding;
 import dev.postage.report.cost.code.LogArguments;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
@@ -144,18 +145,25 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
 
     /** Leaves out the work that the advice on logging already saves. */
     WasteMatchers withoutLogArguments() {
-        Set<OwnCall> saved = Collections.newSetFromMap(new IdentityHashMap<>());
-        disabledLogs().flatMap(this::argumentsOf).forEach(saved::add);
-        calls.forEach(call -> call.caller().filter(saved::contains).ifPresent(caller -> saved.add(call)));
+        Set<OwnCall> saved = withCallsBelow(disabledLogs().flatMap(this::argumentsOf));
         return new WasteMatchers(
                 calls.stream().filter(call -> !saved.contains(call)).toList(), total, messages, code);
+    }
+
+    private Set<OwnCall> withCallsBelow(Stream<OwnCall> outermost) {
+        Set<OwnCall> all = Collections.newSetFromMap(new IdentityHashMap<>());
+        outermost.forEach(all::add);
+        calls.forEach(call -> call.caller().filter(all::contains).ifPresent(caller -> all.add(call)));
+        return all;
     }
 
     private Stream<OwnCall> disabledLogs() {
         return calls.stream()
                 .filter(log ->
                         log.calls(LOGGING) && withCallees(log).instructions() <= MAX_DISABLED_INSTRUCTIONS * log.runs())
-                // the program's own logger may be that cheap even when it keeps the message
+                // any other logger may be that cheap even when it keeps the message, and so may the program's handler
+                .filter(log -> Scaffolding.isLoggingLibrary(
+                        log.site().callee().split("#", 2)[0].replace('.', '/')))
                 .filter(log -> log.inclusive().instructions() == log.cost().instructions());
     }
 
@@ -170,7 +178,8 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
 
     private boolean changesState(OwnCall argument) {
         return calls.stream()
-                .filter(call -> call.caller().equals(Optional.of(argument)))
+                .filter(withCallsBelow(Stream.of(argument))::contains)
+                .filter(call -> !call.equals(argument))
                 .map(OwnCall::method)
                 .distinct()
                 .flatMap(callee -> code.apply(callee).stream())

@@ -106,6 +106,14 @@ final class WasteRuleTest {
     }
 
     @Test
+    void takesNoCheapLoggerOfTheProjectForADisabledOne() throws IOException {
+        compile("class AuditLog { void log(String entry) {} } new AuditLog().log(render());");
+        call("Till#render", 10, work(9000));
+        call("Till$1AuditLog#log", 10, work(200));
+        assertFinds(WasteRule.UNUSED_LOG_MESSAGE, 0);
+    }
+
+    @Test
     void givesNoSecondAdviceWithinALogArgument() throws IOException {
         compile("log.fine(new java.text.SimpleDateFormat().format(7));");
         call("java.text.SimpleDateFormat#<init>", 10, work(9000));
