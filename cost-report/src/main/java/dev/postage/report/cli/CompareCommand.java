@@ -4,6 +4,8 @@ import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.options.ProgramOptions;
 import dev.postage.report.cli.session.BuildServer;
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.compare.Shards;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.BaseChoice;
 import dev.postage.report.config.ConfigurationException;
@@ -63,14 +65,19 @@ final class CompareCommand extends LaunchingCommand {
         if (arguments.names().size() > 1) {
             throw new UsageException("name at most one branch or commit. Arguments for the build go after '--'");
         }
-        return options.run(this, options.writer(console), MessageCount.atMost(ProgramOptions.USUAL))
+        Optional<Shard> part = shard.map(CompareCommand::parseShard);
+        DocumentWriter writer = options.writer(console);
+        if (part.isPresent()) {
+            // the result of an earlier attempt must not be merged if this one fails or is killed
+            writer.writePlaceholder(Shards.unfinished(part.get()));
+        }
+        return options.run(this, writer, MessageCount.atMost(ProgramOptions.USUAL))
                 .compareWithCommit(
                         BaseChoice.mergeBase(
                                 arguments.names().stream().findFirst(),
                                 console.environment(),
                                 BuildServer.variable(console.environment()).isPresent()),
-                        options.forCommits(
-                                CommitOptions.Subject.ALL, arguments, shard.map(CompareCommand::parseShard)));
+                        options.forCommits(CommitOptions.Subject.ALL, arguments, part));
     }
 
     private static Shard parseShard(String text) {

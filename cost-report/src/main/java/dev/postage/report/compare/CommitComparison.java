@@ -15,6 +15,7 @@ import dev.postage.report.compare.scenarios.ProjectScenarios;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.code.BuiltCode;
@@ -53,6 +54,7 @@ final class CommitComparison {
     private final List<ScopedLimit> limits = new ArrayList<>();
     private List<String> unmatchedLimits;
     private Optional<CountedSuites> suites = Optional.empty();
+    private Optional<SavedSuites> baseSuites = Optional.empty();
     private Optional<MethodComparison> methods = Optional.empty();
 
     /** @throws LimitException if a limit is malformed */
@@ -111,12 +113,7 @@ final class CommitComparison {
                 options.shard().orElseThrow(),
                 request,
                 methods.map(MethodComparison::forMerging).orElse(List.of()),
-                new ShardResult.Gaps(
-                        unmatchedLimits,
-                        List.copyOf(findings.uncheckedModules()),
-                        suites.map(counted -> List.copyOf(counted.troubles().keySet()))
-                                .orElse(List.of()),
-                        suites.map(CountedSuites::failingModules).orElse(List.of())));
+                Shards.gaps(unmatchedLimits, findings, suites, baseSuites));
     }
 
     /** What the working tree has besides ordinary tests, in the order in which it is measured. */
@@ -147,7 +144,9 @@ final class CommitComparison {
             throw new LimitException(
                     unmatchedLimits.get(0), "matches no test. Use a pattern for package.Class.method or an endpoint");
         }
-        methods = Optional.of(tests.compare(counted, findings));
+        TestComparison.Result result = tests.compare(counted, findings);
+        methods = Optional.of(result.methods());
+        baseSuites = Optional.of(result.base());
         finish(TESTS);
     }
 

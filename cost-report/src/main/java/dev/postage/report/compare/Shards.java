@@ -5,19 +5,28 @@ import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.methods.ShardMethods;
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.ReportedTest;
+import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.MeasuredPlaces;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Shard;
+import dev.postage.report.document.ShardModules;
 import dev.postage.report.document.ShardReports;
 import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.runs.Redaction;
+import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.account.ShardPolicy;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,11 +41,17 @@ import java.util.stream.Stream;
  * them: the changed methods, the lines that would accept their costs, and whether enough was checked.
  */
 public final class Shards {
-    /** The build arguments that may choose tests. The others may be secret, or differ from job to job. */
+    /** The build arguments that are known to choose tests, and hold no secret. */
     private static final Pattern SELECTION = Pattern.compile(
             "(-P|-D)?[^-=/\\\\][^=\\\\]*" + "|(?i:-D[\\w.]*(test|groups|skip\\w*|cludes|tags)|--tests|--projects)=.*"
                     // only a relative path is the same in every job
                     + "|-D[\\w.]*(cludesFile|suiteXmlFiles)=[^/\\\\][^:]*");
+
+    /** A setting with an absolute path or a URL, which each job may have of its own. */
+    private static final Pattern LOCATION = Pattern.compile("=(\\p{Alpha}:)?[/\\\\]|://");
+
+    /** Any setting can hold a secret, so their checksum must be too short to confirm a guess. In hexadecimal digits. */
+    private static final int CHECKSUM_LENGTH = 2;
 
     private Shards() {}
 
@@ -52,18 +67,66 @@ public final class Shards {
                 options.limits(),
                 options.strict(),
                 options.requireChecked(),
-                options.buildArguments().stream().filter(Shards::choosesTests).toList());
+                selection(options.buildArguments()));
+        String head = repository.commit("HEAD");
+        String changes = repository.uncommittedChanges(now.hash());
         return new ShardResult.Request(
                 base.hash(),
-                repository.identity(now.hash()),
+                head + changes,
+                Optional.of(Sha256.abbreviated(repository.tree(base.hash()) + repository.tree(head) + changes)),
                 Sha256.abbreviated(choices.toString()),
                 options.strict(),
                 options.requireChecked(),
                 lines);
     }
 
-    static boolean choosesTests(String buildArgument) {
-        return SELECTION.matcher(buildArgument).matches();
+    /** What the shards' build arguments must agree on. A build script can choose tests by any setting. */
+    static List<String> selection(List<String> arguments) {
+        List<String> settings = arguments.stream()
+                .filter(SELECTION.asMatchPredicate().negate())
+                .filter(Shards::isSharedSetting)
+                .toList();
+        Stream<String> checksum = settings.isEmpty()
+                ? Stream.empty()
+                : Stream.of(Sha256.abbreviated(settings.toString()).substring(0, CHECKSUM_LENGTH));
+        return Stream.concat(arguments.stream().filter(SELECTION.asMatchPredicate()), checksum)
+                .toList();
+    }
+
+    private static boolean isSharedSetting(String argument) {
+        List<String> parts = List.of(argument.split("=", -1));
+        boolean secret = parts.subList(0, parts.size() - 1).stream().anyMatch(Redaction::suggestsSecret)
+                && !argument.matches("[^=]*=(true|false)");
+        return parts.size() > 1 && !secret && !LOCATION.matcher(argument).find();
+    }
+
+    /**
+     * What a shard lacks so far.
+     *
+     * @param now empty until the tests have been counted, as {@code base} is until they have been compared
+     */
+    public static ShardResult.Gaps gaps(
+            List<String> unmatchedLimits, Findings findings, Optional<CountedSuites> now, Optional<SavedSuites> base) {
+        List<String> countedAtBase =
+                base.map(saved -> List.copyOf(saved.baselines().keySet())).orElse(List.of());
+        return new ShardResult.Gaps(
+                unmatchedLimits,
+                List.copyOf(findings.uncheckedModules()),
+                now.map(counted -> List.copyOf(counted.troubles().keySet())).orElse(List.of()),
+                now.map(CountedSuites::failingModules).orElse(List.of()),
+                countedAtBase,
+                base.stream()
+                        .flatMap(saved -> saved.unfinished().stream())
+                        .map(ReportedTest::module)
+                        .filter(module -> !countedAtBase.contains(module))
+                        .distinct()
+                        .toList());
+    }
+
+    /** What a shard leaves behind if it never gets to its report. It cannot be merged into a pass. */
+    public static ReportDocument unfinished(Shard shard) {
+        Failed failure = new Failed(shard.toString(), "not finished. Look for a failed build in its log");
+        return ReportDocument.of(new Report(List.of(failure), false));
     }
 
     /** The final report of one shard. */
@@ -73,7 +136,7 @@ public final class Shards {
             ShardResult.Request request,
             List<ShardResult.Method> methods,
             ShardResult.Gaps gaps) {
-        ReportDocument report = ShardReports.allowingNewTests(found);
+        ReportDocument report = ShardModules.allowingNewTests(found);
         List<AcceptLine> lines = CommitMessages.of(request.acceptLines()).lines();
         return new ShardResult(shard, request, lines.isEmpty() ? Optional.empty() : Optional.of(report), methods, gaps)
                 .addTo(new AcceptedReport(report, lines).accepted());
@@ -103,27 +166,30 @@ public final class Shards {
     }
 
     private static ReportDocument whole(List<ReportDocument> reports) throws DocumentException, LimitException {
-        ReportDocument joined = ShardReports.join(reports);
+        ShardModules modules = new ShardModules(reports);
+        ReportDocument joined = modules.addGapsTo(ShardReports.join(reports));
         List<ShardResult> shards = reports.stream()
                 .flatMap(report -> ShardResult.in(report).stream())
                 .toList();
-        for (String limit : shards.get(0).gaps().unmatchedLimits()) {
-            if (joined.failed().isEmpty()
-                    && shards.stream()
-                            .allMatch(shard -> shard.gaps().unmatchedLimits().contains(limit))) {
-                throw new LimitException(
-                        limit, "matches nothing in any shard. Use a pattern for package.Class.method or an endpoint");
-            }
+        List<String> unmatched = ShardPolicy.unmatchedLimits(
+                shards.stream().map(shard -> shard.gaps().unmatchedLimits()).toList());
+        if (joined.failed().isEmpty() && !unmatched.isEmpty()) {
+            throw new LimitException(
+                    unmatched.get(0),
+                    "matches nothing in any shard. Use a pattern for package.Class.method or an endpoint");
         }
         ShardResult.Request request = shards.get(0).request();
         Upgrade all = joined.upgrade().orElse(new Upgrade(List.of(), List.of()));
         ReportDocument report = MeasuredPlaces.applyTo(joined.of(new Upgrade(
                 all.jars(),
-                Stream.concat(originOfErrors(reports), all.notes().stream()).toList(),
+                Stream.of(originOfErrors(reports), modules.notes(), all.notes().stream())
+                        .flatMap(notes -> notes)
+                        .toList(),
                 ShardMethods.merge(shards, request.strict()),
                 all.benchmarksOverBudget(),
                 background(all))));
-        return new Account(CommitMessages.of(request.acceptLines()).applyTo(report)).settled(request.requireChecked());
+        ReportDocument accepted = CommitMessages.of(request.acceptLines()).applyTo(report);
+        return modules.settle(new Account(accepted).settled(request.requireChecked()));
     }
 
     /** Tells the user which jobs to look at, or to run again. */

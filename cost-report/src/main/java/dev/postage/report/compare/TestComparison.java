@@ -37,6 +37,9 @@ import java.util.stream.Stream;
 record TestComparison(
         Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
 
+    /** @param methods what the changed methods cost in the tests */
+    record Result(MethodComparison methods, SavedSuites base) {}
+
     /** A limit may be meant for any module, and a change that reaches no tests still gets a report. */
     CountedSuites countWorkingTree() throws LaunchException, IOException, InterruptedException {
         Files.write(changedFiles(), checkout.changedFileNames(base, now));
@@ -72,9 +75,8 @@ record TestComparison(
      * Counts the base if necessary, and adds the verdicts to the findings.
      *
      * @param suites the tests of the working tree; only a shard may have none
-     * @return what the changed methods cost in the tests
      */
-    MethodComparison compare(CountedSuites suites, Findings findings)
+    Result compare(CountedSuites suites, Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
         // once it is committed or merged, the working tree is the base of the next comparison
         save(now, suites);
@@ -86,8 +88,7 @@ record TestComparison(
     }
 
     /** @param counted the base's run; empty if its counts came from the cache */
-    private MethodComparison judge(
-            MovedTests moved, Optional<CountedSuites> counted, CountedSuites suites, Findings findings)
+    private Result judge(MovedTests moved, Optional<CountedSuites> counted, CountedSuites suites, Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
         checkout.steps().step("comparing the tests");
         SavedSuites before = options.shard().isPresent() ? moved.followed().withModulesOf(suites) : moved.followed();
@@ -121,7 +122,7 @@ record TestComparison(
                     .howToRunOtherTests()
                     .ifPresent((options.shard().isPresent() ? findings.background() : notes)::add);
         }
-        return methods;
+        return new Result(methods, moved.followed());
     }
 
     /** If the libraries have changed, only a build of the base can tell what its snapshots and version ranges resolve to today. */

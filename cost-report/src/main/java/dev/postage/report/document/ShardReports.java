@@ -1,18 +1,14 @@
 package dev.postage.report.document;
 
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.verdict.LargeGrowth;
-import dev.postage.report.verdict.Unchecked;
-import dev.postage.report.verdict.account.MissingTests;
+import dev.postage.report.verdict.accept.AcceptLine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Checks that the reports of some shards make up one comparison, and joins their rows. */
 public final class ShardReports {
@@ -20,32 +16,9 @@ public final class ShardReports {
 
     private ShardReports() {}
 
-    /** The same report, in which a suite of only new tests passes, since other shards may have the old ones. */
-    public static ReportDocument allowingNewTests(ReportDocument report) {
-        List<TestSuite> suites = report.suites().stream()
-                .map(suite -> hasOnlyNewTests(suite) ? suite.with(suite.label(), 0, suite.account()) : suite)
-                .toList();
-        return suites.equals(report.suites())
-                ? report
-                : report.with(
-                        new DocumentMerger(Map.of("", report.with(0, suites)))
-                                .exitCode()
-                                .code(),
-                        suites);
-    }
-
-    private static boolean hasOnlyNewTests(TestSuite suite) {
-        return suite.checked().notChecked().stream()
-                                .filter(row -> row.reason() == Unchecked.NEW)
-                                .count()
-                        == suite.tests().size()
-                && suite.checked().outside().stream().noneMatch(LargeGrowth::fails)
-                && Stream.of(suite.unfinishedFiles(), suite.failedClasses(), suite.unmeasuredLimits())
-                        .allMatch(List::isEmpty);
-    }
-
     /**
-     * Joins the reports. The changed methods, the accepted costs and the exit code are still to be settled.
+     * Joins the reports. The changed methods, the modules, the accepted costs and the exit code are still to be
+     * settled.
      *
      * @param reports of different shards, by their numbers; at least one
      * @throws DocumentException if a shard is missing or is part of another comparison, or none has measured anything
@@ -60,11 +33,9 @@ public final class ShardReports {
         requireAll(shards.stream().map(ShardResult::id).toList());
         Map<String, ReportDocument> parts = new LinkedHashMap<>();
         for (int i = 0; i < shards.size(); i++) {
-            parts.put(
-                    "shard " + (i + 1),
-                    withLosses(shards.get(i).beforeAccepting().orElse(reports.get(i)), shards));
+            parts.put("shard " + (i + 1), shards.get(i).beforeAccepting().orElse(reports.get(i)));
         }
-        ReportDocument all = withUncheckedModules(ReportDocument.merged(parts), reports, shards);
+        ReportDocument all = ReportDocument.merged(parts);
         if (all.suites().isEmpty() && all.scenarios().isEmpty()) {
             throw new DocumentException("no shard has measured anything. If the tests need a profile, goal or task,"
                     + " give it to each shard after '--'");
@@ -86,48 +57,6 @@ public final class ShardReports {
                         .toList());
     }
 
-    private static ReportDocument withUncheckedModules(
-            ReportDocument all, List<ReportDocument> reports, List<ShardResult> shards) {
-        Stream<String> failing = shards.stream()
-                .flatMap(shard -> shard.gaps().failingModules().stream())
-                .filter(module -> reports.stream()
-                        .flatMap(report -> report.suites().stream())
-                        .noneMatch(suite -> isOf(module, suite)));
-        Stream<String> unchecked = shards.stream().flatMap(shard -> shard.gaps().uncheckedModules().stream());
-        return new Account(all)
-                .lacking(Stream.concat(unchecked, failing).distinct().toList());
-    }
-
-    private static boolean isOf(String module, TestSuite suite) {
-        return (module.isEmpty() ? Set.of("tests", ".") : Set.of(module))
-                .contains(suite.label().orElse(""));
-    }
-
-    /** The tests that another shard has lost are missing from this shard's suite of the same module. */
-    private static ReportDocument withLosses(ReportDocument report, List<ShardResult> shards) {
-        boolean changed = !new Account(report).changedMethods().isEmpty();
-        return report.with(
-                report.exitCode(),
-                report.suites().stream()
-                        .map(suite -> {
-                            String label = suite.label().orElse("");
-                            List<String> lost = shards.stream()
-                                    .filter(shard ->
-                                            shard.gaps().lostModules().stream().anyMatch(module -> isOf(module, suite)))
-                                    .map(shard -> label + " in " + shard.id())
-                                    .toList();
-                            return lost.isEmpty()
-                                    ? suite
-                                    : suite.with(
-                                            suite.label(),
-                                            suite.exitCode(),
-                                            suite.account()
-                                                    .map(own -> own.lacking(
-                                                            List.of(), Optional.of(new MissingTests(lost, changed)))));
-                        })
-                        .toList());
-    }
-
     private static Set<MethodKey> changedIn(ReportDocument report) {
         return new Account(report)
                 .changedMethods().stream().map(ChangedCode::key).collect(Collectors.toSet());
@@ -137,9 +66,14 @@ public final class ShardReports {
         String both = one.id() + " and " + other.id();
         ShardResult.Request first = one.request();
         ShardResult.Request second = other.request();
-        if (!first.commit().equals(second.commit()) || !first.base().equals(second.base())) {
+        if (!first.hasFilesOf(second)) {
             throw new DocumentException(both + " compared different commits: " + range(first) + ", and " + range(second)
                     + ". Run every shard on the same commit, with the same base");
+        }
+        if (!List.copyOf(first.acceptLines().values())
+                .equals(List.copyOf(second.acceptLines().values()))) {
+            throw new DocumentException(both + " found different " + AcceptLine.KEY + " lines: in " + range(first)
+                    + ", and in " + range(second) + ". Run every shard on the same commit, with the same base");
         }
         if (one.id().count() != other.id().count()
                 || other.id().number() > one.id().count()

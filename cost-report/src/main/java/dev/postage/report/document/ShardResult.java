@@ -20,28 +20,41 @@ public record ShardResult(
      * @param uncheckedModules as in {@link Checked}, which a shard without counted tests does not have
      * @param lostModules those of them whose tests ran at the later commit, but left no counts
      * @param failingModules the modules in which all its tests fail
+     * @param countedAtBase the modules in which it counted tests at the earlier commit
+     * @param failingAtBase those in which all its tests failed there
      */
     public record Gaps(
             List<String> unmatchedLimits,
             List<String> uncheckedModules,
             List<String> lostModules,
-            List<String> failingModules) {}
+            List<String> failingModules,
+            @OmittedIfEmpty List<String> countedAtBase,
+            @OmittedIfEmpty List<String> failingAtBase) {}
 
     /**
      * What all shards of a comparison have in common.
      *
      * @param base the hash of the earlier commit
      * @param commit the hash of the later one, and a digest of any uncommitted changes
+     * @param trees a digest of the files of both; results of earlier releases do not have it
      * @param options a digest of the options that choose tests and limits
      * @param acceptLines by the abbreviated hash of their commit, the newest first
      */
     public record Request(
             String base,
             String commit,
+            Optional<String> trees,
             String options,
             boolean strict,
             boolean requireChecked,
-            Map<String, String> acceptLines) {}
+            Map<String, String> acceptLines) {
+
+        /** A build server may make a merge commit for each job, so the hashes of the commits can differ. */
+        boolean hasFilesOf(Request other) {
+            return (trees.isPresent() && trees.equals(other.trees))
+                    || (base.equals(other.base) && commit.equals(other.commit));
+        }
+    }
 
     /** A changed method under its stable name, with the sums that its row was computed from. */
     public record Method(MethodKey key, ChangedMethod row, List<Sum> sums) {}

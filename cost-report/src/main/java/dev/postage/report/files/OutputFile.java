@@ -61,6 +61,11 @@ public final class OutputFile {
         writeBytes(file, out -> out.write(bytes));
     }
 
+    /** Whether writing replaces the content, instead of appending to a stream. */
+    public static boolean isReplaceable(Path file) throws IOException {
+        return OutputTarget.of(file) instanceof OutputTarget.File;
+    }
+
     /** Writes the bytes of another file. */
     public static void copy(Path source, Path file) throws IOException {
         writeBytes(file, out -> Files.copy(source, out));

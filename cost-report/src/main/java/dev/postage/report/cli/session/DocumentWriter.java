@@ -125,6 +125,15 @@ public final class DocumentWriter {
         }
     }
 
+    /** Writes a document to the JSON file, where it stays until the result replaces it. A stream gets nothing. */
+    public void writePlaceholder(ReportDocument document) throws IOException {
+        if (files.containsKey(Format.JSON)
+                && !isOnStandardOutput(Format.JSON)
+                && OutputFile.isReplaceable(console.directory().resolve(files.get(Format.JSON)))) {
+            write(Format.JSON, document.json());
+        }
+    }
+
     /** The stream for people: standard error if the JSON takes standard output. */
     public PrintStream terminal() {
         return isOnStandardOutput(Format.JSON) ? console.err() : console.out();

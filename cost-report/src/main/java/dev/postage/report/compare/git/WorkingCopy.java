@@ -127,10 +127,10 @@ public final class WorkingCopy {
     }
 
     /**
-     * The hash of {@code HEAD}, with a digest of any changes that a snapshot adds. New files only count if they are
-     * sources, because each job writes logs and results of its own.
+     * Words with a digest of what a snapshot adds to {@code HEAD}, to follow its hash; empty if it adds nothing. New
+     * files only count if they are sources, because each job writes logs and results of its own.
      */
-    public String identity(String snapshot) throws LaunchException, InterruptedException {
+    public String uncommittedChanges(String snapshot) throws LaunchException, InterruptedException {
         Git git = store(repository).git();
         List<String> changes = CHANGE.matcher(git.required("diff-tree", "-r", "-z", "HEAD", snapshot, "--"))
                 .results()
@@ -138,8 +138,7 @@ public final class WorkingCopy {
                         !change.group().startsWith(":000000") || change.group(1).matches("(.*/)?src/.*|" + SOURCE))
                 .map(MatchResult::group)
                 .toList();
-        return git.created("rev-parse", "HEAD")
-                + (changes.isEmpty() ? "" : " with the uncommitted changes " + Sha256.abbreviated(changes.toString()));
+        return changes.isEmpty() ? "" : " with the uncommitted changes " + Sha256.abbreviated(changes.toString());
     }
 
     /** The simple names of the renamed source files outside the main code, each with its earlier name. */

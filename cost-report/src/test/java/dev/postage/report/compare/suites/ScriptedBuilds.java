@@ -51,6 +51,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     private final Path folder;
     private final Map<String, String> script;
     private final Set<Commit> tested = new HashSet<>();
+    private Builds project = this;
 
     /**
      * @param script has the {@link ScriptedCode} as {@code change}, and the {@link ScriptedTest}s of the runs {@code
@@ -67,8 +68,14 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         compile(NOW, NOW);
     }
 
+    /** Adds a module, whose script must give it another {@code name}. */
+    ScriptedBuilds beside(ScriptedBuilds other) {
+        project = new TwoModules(this, other);
+        return this;
+    }
+
     SuiteCounter counter(Commit commit) {
-        return new SuiteCounter(this, commit, new SuiteAgent(folder, folder, List.of()));
+        return new SuiteCounter(project, commit, new SuiteAgent(folder, folder, List.of()));
     }
 
     /** Compares the commits, with the script's {@code options}, {@code limit} and {@code accept} lines. */
@@ -101,6 +108,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         options.contains("strict"))
                 .addTo(findings, counter(BASE), counter(NOW))
                 .forEach(methods::add);
+        findings.uncheckedModules().addAll(now.lackingCounts());
+        findings.uncheckedModules().addAll(base.lackingCounts());
         SuiteComparisonNotes gaps = new SuiteComparisonNotes("base", before, Optional.of(base), now);
         findings.notes().addAll(gaps.warnings(shard));
         findings.background().addAll(gaps.background());
@@ -117,6 +126,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
             ShardResult.Request request = new ShardResult.Request(
                     BASE.hash(),
                     script.getOrDefault("commit", NOW.hash()),
+                    Optional.empty(),
                     options,
                     options.contains("strict"),
                     options.contains("require-checked"),
@@ -126,12 +136,11 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                     shard.get(),
                     request,
                     methods.forMerging(),
-                    new ShardResult.Gaps(
+                    Shards.gaps(
                             now.unmatched(Stream.ofNullable(script.get("limit")).toList()),
-                            Stream.concat(now.lackingCounts().stream(), base.lackingCounts().stream())
-                                    .toList(),
-                            List.copyOf(now.troubles().keySet()),
-                            now.failingModules()));
+                            findings,
+                            Optional.of(now),
+                            Optional.of(moved.followed())));
         }
         return settle(findings.report());
     }
@@ -253,7 +262,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         List<Path> tests = List.of(root.resolve("target/test-classes"));
         BuildLayout layout = new BuildLayout(List.of(root.resolve("target/classes")), tests, List.of());
         return new BuiltModule(
-                commit.equals(BASE) ? "" : script.getOrDefault("module", ""),
+                script.getOrDefault("name", commit.equals(BASE) ? "" : script.getOrDefault("module", "")),
                 root,
                 root.resolve("target"),
                 layout,

@@ -9,6 +9,7 @@ import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
 import dev.postage.report.document.Shard;
+import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.verdict.accept.Acceptance;
 import java.io.IOException;
@@ -39,10 +40,12 @@ final class ShardsTest {
 
     /**
      * The cases of the table with several tests, except those whose tests share a background thread or an endpoint.
+     * If a test without counts at the base is alone in its shard, that shard has lost the module, which never passes.
      */
     static Stream<Arguments> cases() throws IOException {
         return VerdictTableTest.cases()
                 .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint).*"))
+                .filter(each -> !each.get()[1].toString().matches("(?=.*verdict=exit 0).*base=a lost;.*"))
                 .filter(each -> each.get()[1].toString().matches(".*(base|now)=[^,]*;.*"));
     }
 
@@ -128,6 +131,50 @@ final class ShardsTest {
         assertThat(merge(shards(Map.of("change", "m0", "base", "a=1k m0=50", "now", "b=1k m0=50")))
                         .exitCode())
                 .isEqualTo(4);
+    }
+
+    @Test
+    void aNewTestStillBreaksAFixedLimit() throws Exception {
+        Map<String, String> script =
+                Map.of("base", "a=1k m0=50", "now", "a=1k m0=50; b=9k m0=50", "limit", "*:instructions<=5000");
+
+        assertThat(merge(shards(script)).exitCode()).isEqualTo(3);
+    }
+
+    @Test
+    void aTestJvmThatDiedAtTheBaseIsNotMadeUpForByAnotherShard() throws Exception {
+        ReportDocument merged = merge(List.of(
+                besideLibrary("1/2", "a=1k m0=50", "a=1k m0=50", ""), besideLibrary("2/2", "crash", "b=1k m0=50", "")));
+
+        assertThat(merged.exitCode()).isEqualTo(4);
+        assertThat(merged.suites()).extracting(TestSuite::exitCode).containsOnly(4);
+        assertThat(TerminalReport.render(merged, false))
+                .contains("NOT CHECKED: the module app lacks counts in shard 2/2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a=1k m0=50, 4", "'', 0"})
+    void aModuleWithOnlyNewTestsPassesIfItHadNoneBefore(String base, int exitCode) throws Exception {
+        ReportDocument merged = merge(
+                List.of(besideLibrary("1/2", base, "", "c=1k m1=50"), besideLibrary("2/2", "", "b=1k m0=50", "")));
+
+        assertThat(merged.exitCode()).isEqualTo(exitCode);
+        assertThat(TerminalReport.render(merged, false).contains("the module app has only new tests"))
+                .isEqualTo(exitCode == 4);
+    }
+
+    @Test
+    void aModuleThatNoShardCanBuildIsLeftToTheOthers() throws Exception {
+        Map<String, String> script = Map.of("base", "a=1k m0=50", "now", "a=1k m0=50", "broken", "base now");
+
+        assertThat(merge(shards(script)).exitCode()).isZero();
+    }
+
+    /** One shard of a project in which only a resource has changed. The library's tests are the same on both sides. */
+    private ReportDocument besideLibrary(String shard, String base, String now, String library) throws Exception {
+        return new ScriptedBuilds(folder, Map.of("name", "app", "change", "app.yml", "base", base, "now", now))
+                .beside(new ScriptedBuilds(folder, Map.of("name", "lib", "base", library, "now", library)))
+                .compare(Shard.parse(shard));
     }
 
     @ParameterizedTest

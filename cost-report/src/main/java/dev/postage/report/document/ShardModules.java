@@ -1,0 +1,122 @@
+package dev.postage.report.document;
+
+import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.Unchecked;
+import dev.postage.report.verdict.account.ShardPolicy;
+import dev.postage.report.verdict.account.ShardedModule;
+import dev.postage.report.verdict.account.ShardedModule.State;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows the modules of all shards to a {@link ShardPolicy}, and writes its decisions into reports. */
+public final class ShardModules {
+    private final List<ReportDocument> reports;
+    private final ShardPolicy policy;
+
+    /** @param reports each has a {@link ShardResult} */
+    public ShardModules(List<ReportDocument> reports) {
+        this.reports = reports;
+        this.policy = new ShardPolicy(reports.stream()
+                .flatMap(report -> gapsOf(report).values().stream().flatMap(List::stream))
+                .distinct()
+                .map(module -> new ShardedModule(
+                        module,
+                        reports.stream().map(report -> statesOf(module, report)).toList()))
+                .toList());
+    }
+
+    /** The report of one shard, without the verdicts that only the merge can give. */
+    public static ReportDocument allowingNewTests(ReportDocument report) {
+        List<TestSuite> suites = report.suites().stream()
+                .map(suite -> suite.with(
+                        suite.label(),
+                        ShardPolicy.ofSuite(suite.outcome(), hasOnlyNewTests(suite))
+                                .code(),
+                        suite.account()))
+                .toList();
+        DocumentMerger rejudged = new DocumentMerger(Map.of("", report.with(0, suites)));
+        return suites.equals(report.suites())
+                ? report
+                : report.with(rejudged.exitCode().code(), suites);
+    }
+
+    /** The joined reports with the modules that they lack. */
+    public ReportDocument addGapsTo(ReportDocument joined) {
+        return new Account(joined).lacking(policy.uncheckedModules());
+    }
+
+    /** The joined reports with their final exit code. All other decisions must have been made. */
+    public ReportDocument settle(ReportDocument joined) {
+        boolean othersConclusive = reports.stream()
+                .flatMap(report -> report.suites().stream())
+                .filter(suite -> policy.uncheckedModules().stream().noneMatch(module -> isOf(module, suite)))
+                .anyMatch(suite -> suite.checked().conclusive());
+        ExitCode code = policy.ofMerge(joined.outcome(), othersConclusive);
+        List<TestSuite> overruled = joined.suites().stream()
+                .map(suite ->
+                        suite.with(suite.label(), code.code(), suite.account().map(own -> own.requiring(true))))
+                .toList();
+        return code == joined.outcome() ? joined : joined.with(code.code(), overruled);
+    }
+
+    /** Says why a merge cannot pass, if no shard can see the reason alone. */
+    public Stream<String> notes() {
+        return policy.modules().stream()
+                .filter(module -> module.isPartlyLost() || module.hasReplacedAllTests())
+                .map(module -> "NOT CHECKED: "
+                        + (module.name().isEmpty() ? "the project" : "the module " + module.name())
+                        + (module.isPartlyLost() ? lossOf(module.name()) : " has only new tests, in all shards."));
+    }
+
+    private String lossOf(String module) {
+        return reports.stream()
+                .filter(report -> statesOf(module, report).contains(State.INCOMPLETE))
+                .map(report -> ShardResult.in(report).orElseThrow().id().toString())
+                .collect(Collectors.joining(
+                        ", ",
+                        " lacks counts in ",
+                        ", so its other tests cannot pass either. Run that job again, or exclude tests that can never"
+                                + " be counted."));
+    }
+
+    private static Set<State> statesOf(String module, ReportDocument report) {
+        Stream<State> ofSuite = report.suites().stream()
+                .filter(suite -> isOf(module, suite))
+                .flatMap(suite ->
+                        hasOnlyNewTests(suite) ? Stream.of(State.COUNTED, State.ONLY_NEW) : Stream.of(State.COUNTED));
+        Stream<State> ofGaps = gapsOf(report).entrySet().stream()
+                .filter(state -> state.getValue().contains(module))
+                .map(Map.Entry::getKey);
+        return Stream.concat(ofSuite, ofGaps).collect(Collectors.toSet());
+    }
+
+    private static Map<State, List<String>> gapsOf(ReportDocument report) {
+        ShardResult.Gaps gaps = ShardResult.in(report).orElseThrow().gaps();
+        return new EnumMap<>(Map.of(
+                State.INCOMPLETE, gaps.uncheckedModules(),
+                State.LOST, gaps.lostModules(),
+                State.FAILING, gaps.failingModules(),
+                State.COUNTED_AT_BASE, gaps.countedAtBase(),
+                State.FAILING_AT_BASE, gaps.failingAtBase()));
+    }
+
+    private static boolean isOf(String module, TestSuite suite) {
+        return (module.isEmpty() ? Set.of("tests", ".") : Set.of(module))
+                .contains(suite.label().orElse(""));
+    }
+
+    private static boolean hasOnlyNewTests(TestSuite suite) {
+        return suite.checked().notChecked().stream()
+                                .filter(row -> row.reason() == Unchecked.NEW)
+                                .count()
+                        == suite.tests().size()
+                && suite.checked().outside().stream().noneMatch(LargeGrowth::fails)
+                && Stream.of(suite.unfinishedFiles(), suite.failedClasses(), suite.unmeasuredLimits())
+                        .allMatch(List::isEmpty);
+    }
+}

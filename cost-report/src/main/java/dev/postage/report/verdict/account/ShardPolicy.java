@@ -1,0 +1,40 @@
+package dev.postage.report.verdict.account;
+
+import dev.postage.report.verdict.ExitCode;
+import java.util.List;
+
+/** Keeps merged shards from passing unless one run of all their tests would. An {@link ExitPolicy} applies as well. */
+public record ShardPolicy(List<ShardedModule> modules) {
+    /** The outcome of one shard's suite. Other shards may have the tests that it lacks for a comparison. */
+    public static ExitCode ofSuite(ExitCode outcome, boolean onlyNewTests) {
+        return onlyNewTests && outcome == ExitCode.NOT_COMPARABLE ? ExitCode.WITHIN_LIMITS : outcome;
+    }
+
+    /** The user's limits that apply to nothing at all, given those that apply to nothing in each shard. */
+    public static List<String> unmatchedLimits(List<List<String>> shards) {
+        return shards.get(0).stream()
+                .filter(limit -> shards.stream().allMatch(unmatched -> unmatched.contains(limit)))
+                .toList();
+    }
+
+    /** The names of the modules that are {@linkplain ShardedModule#isUnchecked unchecked}. */
+    public List<String> uncheckedModules() {
+        return modules.stream()
+                .filter(ShardedModule::isUnchecked)
+                .map(ShardedModule::name)
+                .toList();
+    }
+
+    /**
+     * The outcome of the merge, given that of its rows.
+     *
+     * @param othersConclusive whether a test outside the {@link #uncheckedModules} has a result
+     */
+    public ExitCode ofMerge(ExitCode outcome, boolean othersConclusive) {
+        boolean gaps = modules.stream()
+                .anyMatch(module -> module.isPartlyLost()
+                        || module.hasReplacedAllTests()
+                        || (module.isUnchecked() && !othersConclusive));
+        return gaps && outcome == ExitCode.WITHIN_LIMITS ? ExitCode.NOT_COMPARABLE : outcome;
+    }
+}

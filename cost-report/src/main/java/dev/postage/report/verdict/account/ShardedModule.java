@@ -1,0 +1,54 @@
+package dev.postage.report.verdict.account;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What became of one module's tests in each shard of a comparison. One run judges a module as a whole, so these
+ * decisions need all shards.
+ *
+ * @param name empty for the root
+ * @param shards one set for each shard
+ */
+public record ShardedModule(String name, List<Set<State>> shards) {
+    /** What a shard can report about a module. Unless the name says otherwise, it describes the later commit. */
+    public enum State {
+        COUNTED,
+        COUNTED_AT_BASE,
+        /** All the counted tests are new. */
+        ONLY_NEW,
+        /** All its tests fail, and none has counts. */
+        FAILING,
+        FAILING_AT_BASE,
+        /** Its build or test JVM broke down, or its tests passed without counts. */
+        LOST,
+        /** Some or all of its counts are missing at either commit. */
+        INCOMPLETE
+    }
+
+    /** Whether one run of all tests would lack the module's counts at either commit. */
+    public boolean isUnchecked() {
+        return any(State.INCOMPLETE)
+                || (any(State.FAILING) && !any(State.COUNTED))
+                || (any(State.FAILING_AT_BASE) && !any(State.COUNTED_AT_BASE));
+    }
+
+    /** Whether some shards have counts that one run might have lost together with the rest of the module. */
+    public boolean isPartlyLost() {
+        boolean intactElsewhere = shards.stream()
+                .filter(shard -> !shard.contains(State.INCOMPLETE))
+                .anyMatch(shard -> shard.contains(State.COUNTED) || shard.contains(State.COUNTED_AT_BASE));
+        return (any(State.INCOMPLETE) && intactElsewhere) || (any(State.LOST) && any(State.COUNTED));
+    }
+
+    /** Whether it had tests at the base, and has only new ones today. */
+    public boolean hasReplacedAllTests() {
+        return any(State.COUNTED_AT_BASE)
+                && any(State.ONLY_NEW)
+                && shards.stream().allMatch(shard -> shard.contains(State.COUNTED) == shard.contains(State.ONLY_NEW));
+    }
+
+    private boolean any(State state) {
+        return shards.stream().anyMatch(shard -> shard.contains(state));
+    }
+}
