@@ -27,12 +27,37 @@ outputs:
     description: 0 if all limits are met, 3 if one is exceeded. See "postage check --help" for the other codes.
     value: ${{ steps.measure.outputs.exit-code }}
   results:
-    description: The folder with result.json, report.html, comment.md and tests.xml.
+    description: The folder with result.json, report.html, comment.md, tests.xml and exit-code.
     value: ${{ steps.measure.outputs.results }}
 runs:
   using: composite
   # Only building, measuring and the verdict can fail the action.
   steps:
+    - name: Name the job
+      id: job
+      continue-on-error: true
+      shell: bash
+      env:
+        JOB: ${{ github.job }}
+        MATRIX: ${{ toJSON(matrix) }}
+        SHARD: ${{ inputs.shard }}
+      run: |
+        values=$(tr -d '\r\n{}"`' <<<"${MATRIX#null}" | tr -s ' ')
+        sum=$(cksum <<<"$values")
+        # the label starts after the indentation, and has to fit into the comment
+        printf 'id=%s\nmatrix=%s\n' "$JOB${values:+-${sum%% *}}" "${values:1:80}" >>"$GITHUB_OUTPUT"
+        [ -n "${SHARD:-}" ] || exit 0
+        echo "artifact-suffix=-shard-${SHARD/\//-of-}-$JOB${values:+-${sum%% *}}" >>"$GITHUB_OUTPUT"
+        echo "This attempt has no result." >"$RUNNER_TEMP/postage-unfinished.txt"
+    # a shard that fails or is killed may upload nothing, and its earlier result would then be merged
+    - name: Withdraw an earlier result
+      continue-on-error: true
+      if: inputs.shard != '' && github.run_attempt != '1'
+      uses: actions/upload-artifact@v7
+      with:
+        name: ${{ inputs.name }}${{ steps.job.outputs.artifact-suffix }}
+        path: ${{ runner.temp }}/postage-unfinished.txt
+        overwrite: true
     - name: Build Postage
       shell: bash
       env:
@@ -101,7 +126,6 @@ runs:
         while IFS= read -r word; do [ -z "${word// /}" ] || words+=("$word"); done <<<"$RUN"
         if [ -n "${SHARD:-}" ]; then
           words=("${words[0]}" --shard "$SHARD" "${words[@]:1}")
-          echo "artifact-suffix=-shard-${SHARD/\//-of-}" >>"$GITHUB_OUTPUT"
           # the merge writes one summary for all
           export GITHUB_STEP_SUMMARY=''
         elif [ "${words[0]}" = merge ]; then
@@ -124,6 +148,8 @@ runs:
         trap 'kill "$postage" 2>/dev/null && wait "$postage" || true' INT TERM
         wait "$postage" || code=$?
         trap - INT TERM
+        # an upload without files would leave the artifact of an earlier attempt in place
+        echo "$code" >"$results/exit-code"
         if [ -f "$results/result.json" ] && [ -z "${SHARD:-}" ]; then
           page=(--quiet -o "$results/report.html" --junit-xml "$results/tests.xml")
           [[ $RUN != *--no-source* ]] || page+=(--no-source)
@@ -145,26 +171,13 @@ runs:
       with:
         path: ${{ steps.cache.outputs.folder }}
         key: ${{ steps.cache.outputs.prefix }}${{ steps.measure.outputs.cache-content }}
-    - name: Name the job
-      id: job
-      continue-on-error: true
-      if: always()
-      shell: bash
-      env:
-        JOB: ${{ github.job }}
-        MATRIX: ${{ toJSON(matrix) }}
-      run: |
-        values=$(tr -d '\r\n{}"`' <<<"${MATRIX#null}" | tr -s ' ')
-        sum=$(cksum <<<"$values")
-        # the label starts after the indentation, and has to fit into the comment
-        printf 'id=%s\nmatrix=%s\n' "$JOB${values:+-${sum%% *}}" "${values:1:80}" >>"$GITHUB_OUTPUT"
     - name: Keep the report
       id: upload
       continue-on-error: true
       if: always() && steps.measure.outputs.results != ''
       uses: actions/upload-artifact@v7
       with:
-        name: ${{ inputs.name }}${{ steps.measure.outputs.artifact-suffix }}${{ inputs.shard != '' && format('-{0}', steps.job.outputs.id) || '' }}
+        name: ${{ inputs.name }}${{ steps.job.outputs.artifact-suffix }}
         path: ${{ steps.measure.outputs.results }}
         # a shard that runs again replaces its own result, but never that of another job
         overwrite: ${{ inputs.shard != '' }}

@@ -159,13 +159,26 @@ final class ActionTest {
     }
 
     @Test
-    void aShardNamesItsArtifactAndLeavesTheSummaryToTheMerge() throws Exception {
+    void aShardWithdrawsItsEarlierResultBeforeAnythingCanFail() throws Exception {
+        Properties job = output("Name the job", Map.of("JOB", "cost", "MATRIX", "{\"shard\": 2}", "SHARD", "2/8"));
+        JsonNode withdrawal = steps().get(1).get("with");
+        String file = withdrawal.get("path").asText().replace("${{ runner.temp }}/", "");
+
+        assertThat(job).containsEntry("artifact-suffix", "-shard-2-of-8-" + job.get("id"));
+        assertThat(folder.resolve(file)).isNotEmptyFile();
+        assertThat(withdrawal.get("overwrite").asBoolean()).isTrue();
+        assertThat(steps())
+                .filteredOn(step -> step.get("name").asText().equals("Keep the report"))
+                .extracting(step -> step.at("/with/name").asText())
+                .containsExactly(withdrawal.get("name").asText());
+    }
+
+    @Test
+    void aShardLeavesTheSummaryToTheMerge() throws Exception {
         script("postage", POSTAGE + "echo \"$*\" >arguments");
 
-        assertThat(output(
-                        "Measure",
-                        Map.of("RUN", "compare\n--\n-Pfast", "SHARD", "2/8", "GITHUB_STEP_SUMMARY", "summary")))
-                .containsEntry("artifact-suffix", "-shard-2-of-8");
+        output("Measure", Map.of("RUN", "compare\n--\n-Pfast", "SHARD", "2/8", "GITHUB_STEP_SUMMARY", "summary"));
+
         assertThat(folder.resolve("arguments")).content().endsWith("comment.md --shard 2/8 -- -Pfast\n");
         assertThat(folder.resolve("summary")).doesNotExist();
     }
@@ -236,7 +249,7 @@ final class ActionTest {
     }
 
     @Test
-    void uploadsNothingThatAnEarlierStepHasWritten() throws Exception {
+    void uploadsOnlyTheExitCodeIfPostageWritesNothing() throws Exception {
         script("postage", "#!/bin/sh\nexit 2");
         Path results = Files.createDirectory(folder.resolve("results"));
         for (String name : List.of("result.json", "report.html", "tests.xml", "comment.md", "body.md")) {
@@ -244,7 +257,7 @@ final class ActionTest {
         }
 
         assertThat(output("Measure", Map.of("RUN", "compare"))).containsEntry("exit-code", "2");
-        assertThat(results).isEmptyDirectory();
+        assertThat(results.toFile().list()).containsExactly("exit-code");
     }
 
     @Test
