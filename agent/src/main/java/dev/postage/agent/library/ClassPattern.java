@@ -53,6 +53,11 @@ public final class ClassPattern {
         return false;
     }
 
+    /** Whether it matches other classes than one and its relocated copies. */
+    public boolean namesSeveralClasses() {
+        return anyEnd || text.isEmpty();
+    }
+
     /** Whether the class, named with slashes, is one of these. */
     public boolean matches(String internalName) {
         if (anyStart) {

@@ -15,7 +15,7 @@ final class Coroutines implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(
+        return Hook.allRequired(
                 Callback.boundIn("*kotlin/coroutines/jvm/internal/ContinuationImpl", "intercepted"),
                 Callback.runs("*kotlin/coroutines/jvm/internal/BaseContinuationImpl", "resumeWith"),
                 new Hook("*kotlinx/coroutines/DefaultExecutor", "run", Hook.Role.EVENT_LOOP),

@@ -3,6 +3,7 @@ package dev.postage.agent.library.request;
 import dev.postage.agent.library.ClassPattern;
 import dev.postage.agent.library.ExpectedMethod;
 import dev.postage.agent.library.LibraryCheck;
+import java.util.List;
 import java.util.Set;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -58,6 +59,16 @@ public class Hook {
     final Hook required() {
         required = true;
         return watched();
+    }
+
+    /** Makes each of these hooks {@linkplain #required required}, except those for all classes of a package. */
+    static List<Hook> allRequired(Hook... hooks) {
+        for (Hook hook : hooks) {
+            if (!hook.owner.namesSeveralClasses()) {
+                hook.required();
+            }
+        }
+        return List.of(hooks);
     }
 
     /** Notes whether a loaded class has the method. */
@@ -166,7 +177,7 @@ public class Hook {
                 found = true;
             } else if (required) {
                 String wanted = parameters.isEmpty() ? method : method.concat(" with the expected parameters");
-                check.missing(framework, className, wanted, "its requests may be missing or misnamed");
+                check.missing(framework, className, wanted, "its requests may be missing, misnamed or incomplete");
             }
         }
     }

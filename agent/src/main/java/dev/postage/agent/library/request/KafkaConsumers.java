@@ -24,7 +24,7 @@ final class KafkaConsumers implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(new Polls().required(), new Handles());
+        return Hook.allRequired(new Polls("KafkaConsumer"), new Polls("KafkaShareConsumer"), new Handles());
     }
 
     private void markAsRecord(Request message) {
@@ -41,8 +41,8 @@ final class KafkaConsumers implements Framework {
 
     /** Notes that a request has become a consumer, as when an endpoint starts one on an executor. */
     private static final class Polls extends Hook {
-        Polls() {
-            super("org/apache/kafka/clients/consumer/KafkaConsumer", "poll");
+        Polls(String consumer) {
+            super("org/apache/kafka/clients/consumer/".concat(consumer), "poll");
         }
 
         @Override

@@ -6,6 +6,7 @@ import java.util.List;
 final class Mutiny implements Framework {
 
     private static final String OPERATORS = "io/smallrye/mutiny/operators/";
+    private static final String SUBSCRIPTION = "io/smallrye/mutiny/subscription/";
     private static final String TO_UNI = "subscribe(Lio/smallrye/mutiny/subscription/UniSubscriber;)";
 
     @Override
@@ -15,7 +16,12 @@ final class Mutiny implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(
+        return Hook.allRequired(
+                // these have no code, but the hooks on their implementations depend on them
+                new Hook(SUBSCRIPTION + "UniSubscriber", "onItem(L"),
+                new Hook(SUBSCRIPTION + "UniSubscriber", "onFailure(Ljava/lang/Throwable;)"),
+                new Hook(SUBSCRIPTION + "MultiSubscriber", "onItem(L"),
+                new Hook(SUBSCRIPTION + "MultiSubscriber", "onCompletion()V"),
                 Callback.boundIn(OPERATORS + "uni/builders/UniCreateWithEmitter", TO_UNI)
                         .forArgument(0),
                 Callback.boundIn(OPERATORS + "uni/builders/UniCreateFromPublisher", TO_UNI)

@@ -16,7 +16,7 @@ final class NettyTasks implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(
+        return Hook.allRequired(
                 // the event loops of all transports call this as they start
                 new Hook(
                         "*netty/util/concurrent/SingleThreadEventExecutor",

@@ -24,7 +24,10 @@ final class Reactor implements Framework {
 
     @Override
     public List<Hook> hooks() {
-        return List.of(
+        return Hook.allRequired(
+                // these have no code, but the hooks on their implementations depend on them
+                new Hook("reactor/core/CorePublisher", "subscribe(Lreactor/core/CoreSubscriber;)"),
+                new Hook(CORE + "OptimizableOperator", "subscribeOrReturn(Lreactor/core/CoreSubscriber;)"),
                 new Subscribes(true).forArgument(0),
                 new Subscribes(false).forArgument(0),
                 Callback.runs("*reactor/*", "onNext", "onError", "onComplete"),

@@ -19,7 +19,7 @@ final class Transactions implements Framework {
     @Override
     public List<Hook> hooks() {
         // the plain hooks enclose both the transactional method and the end of its transaction
-        return List.of(
+        return Hook.allRequired(
                 new Hook(SPRING, "invokeWithinTransaction"),
                 new Ends(SPRING, "commitTransactionAfterReturning"),
                 new Ends(SPRING, "completeTransactionAfterThrowing"),

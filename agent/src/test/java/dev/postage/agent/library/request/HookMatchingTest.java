@@ -16,6 +16,7 @@ import net.bytebuddy.jar.asm.Opcodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HookMatchingTest {
 
@@ -85,7 +86,37 @@ class HookMatchingTest {
         assertThat(check.warnings())
                 .containsExactly(
                         "Postage does not support this version of Web: web.Server has no method serve with the expected"
-                                + " parameters, so its requests may be missing or misnamed.");
+                                + " parameters, so its requests may be missing, misnamed or incomplete.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "org/springframework/transaction/interceptor/TransactionAspectSupport, commitTransactionAfterReturning",
+        "io/quarkus/narayana/jta/runtime/interceptor/TransactionalInterceptorBase, endTransaction",
+        "reactor/core/publisher/OptimizableOperator, subscribeOrReturn",
+        "shop/shaded/netty/util/concurrent/SingleThreadEventExecutor, updateLastExecutionTime",
+        "io/smallrye/mutiny/operators/uni/UniMemoizeOp, subscribe",
+        "io/smallrye/mutiny/subscription/UniSubscriber, onItem",
+        "kotlinx/coroutines/scheduling/CoroutineScheduler$Worker, runWorker",
+        "org/apache/kafka/clients/consumer/KafkaShareConsumer, poll"
+    })
+    void namesAHookedMethodThatAReleaseLacks(String className, String method) {
+        var unused = new Hooks(false, Hooks.ROWS_VERSION, check);
+
+        load(className, "renamed", "()V");
+
+        assertThat(check.warnings())
+                .anyMatch(warning -> warning.contains(className.replace('/', '.') + " has no method " + method));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shop/Orders", "reactor/core/publisher/Operators", "io/smallrye/mutiny/Uni"})
+    void expectsNothingOfEveryClassOfAPackage(String className) {
+        var unused = new Hooks(false, Hooks.ROWS_VERSION, check);
+
+        load(className, "other", "()V");
+
+        assertThat(check.warnings()).isEmpty();
     }
 
     @Test
