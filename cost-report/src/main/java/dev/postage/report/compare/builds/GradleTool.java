@@ -42,6 +42,7 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
                 // the script reads the project while tasks run
                 "-Dorg.gradle.configuration-cache=false",
                 "-Dorg.gradle.unsafe.configuration-cache=false",
+                "-Dorg.gradle.isolated-projects=false",
                 "-Dorg.gradle.unsafe.isolated-projects=false",
                 "-Dorg.gradle.configureondemand=false",
                 "--init-script",
@@ -49,7 +50,7 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
                 // Gradle refuses an option such as --tests unless a task comes first
                 "postageDescribe"));
         arguments.stream()
-                .filter(word -> !word.matches("--(daemon|configuration-cache)"))
+                .filter(word -> !word.matches("--(daemon|configuration-cache|isolated-projects)"))
                 .forEach(command::add);
         return new ExternalTool(
                         folder,
