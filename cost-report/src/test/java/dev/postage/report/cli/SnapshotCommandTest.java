@@ -98,6 +98,17 @@ final class SnapshotCommandTest {
         Golden.matches("cli/prometheus.txt", text);
     }
 
+    @Test
+    void givesTheFailuresAndSuccessesOfARouteOneLabel() throws Exception {
+        new ServiceSample(1).row("GET /ok", 3, 0).row("GET /ok (failed)", 1, 0).write(2, folder.resolve("shop.counts"));
+
+        assertThat(snapshot(0, "shop.counts --prometheus -").out().lines())
+                .contains(
+                        "postage_requests_failed_total{jvm=\"shop\",request=\"GET /ok (failed)\"} 1",
+                        "postage_request_outcomes_total{jvm=\"shop\",request=\"GET /ok\",outcome=\"failure\"} 1",
+                        "postage_request_outcomes_total{jvm=\"shop\",request=\"GET /ok\",outcome=\"success\"} 3");
+    }
+
     private TestConsole snapshot(int exitCode, String arguments) {
         TestConsole console = new TestConsole(folder, Map.of());
         assertThat(console.execute(("snapshot " + arguments).split(" ")))

@@ -1,6 +1,7 @@
 package dev.postage.report.document.live;
 
 import dev.postage.agent.counts.HandlerRow;
+import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.live.ServiceTotals;
@@ -10,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -62,9 +64,25 @@ public final class PrometheusText {
                         .ifPresent(highest -> maxima(labels, highest));
             }
         });
+        outcomes(jvm, totals.requests());
         totals.background()
                 .forEach((name, cost) -> counters(
                         "background", "Work outside requests", jvm + "," + label("threads", name), metrics, cost));
+    }
+
+    /** Joins each row with that of its failures. Both outcomes always have a series, so that their ratio is never missing. */
+    private void outcomes(String jvm, Map<String, ServiceTotals.Row> rows) {
+        Map<String, Long> counts = new TreeMap<>();
+        rows.forEach((name, row) -> {
+            if (!HandlerRow.is(name)) {
+                String request = label("request", name.replaceFirst(Pattern.quote(ServiceCounts.FAILED) + "$", ""));
+                counts.merge(request + "," + label("outcome", "failure"), row.failed(), Long::sum);
+                counts.merge(
+                        request + "," + label("outcome", "success"), row.all().count() - row.failed(), Long::sum);
+            }
+        });
+        counts.forEach((labels, count) ->
+                sample("request_outcomes_total", "Requests, messages and jobs by outcome.", jvm + "," + labels, count));
     }
 
     private void counters(String prefix, String help, String labels, List<MetricId> metrics, Counts cost) {
