@@ -35,6 +35,7 @@ final class TestCode {
     private static final Pattern NAMES_PROVIDER =
             Pattern.compile("(Method|Field|Arguments)Sources?;|testng/annotations/Test;|/ForAll;");
     private static final Pattern LISTS_VALUES = Pattern.compile("/(Csv|Value|Enum)Sources?;");
+    private static final Pattern STEP = Pattern.compile("^Lio/cucumber/java/\\w+/");
 
     /** Follows the name of a test, and stands for the sources of its arguments. */
     private static final String ARGUMENTS = "<arguments>";
@@ -43,6 +44,8 @@ final class TestCode {
 
     /** The supertypes and the enclosing class of each class. */
     private final Map<String, List<String>> parents = new HashMap<>();
+
+    private final Map<MethodKey, Set<String>> steps = new HashMap<>();
 
     TestCode(Collection<CompiledClass> classes) {
         classes.stream().filter(CompiledClass::ofTests).forEach(this::add);
@@ -64,6 +67,11 @@ final class TestCode {
     /** The annotations and the providers that make its arguments. */
     Set<TestFragment> argumentsOf(MethodKey test) {
         return reach(test.className(), test.name() + ARGUMENTS, TestFragment.PARAMETERS);
+    }
+
+    /** The expressions of a Cucumber step definition; none for any other test. */
+    Set<String> stepsOf(MethodKey test) {
+        return steps.getOrDefault(test, Set.of());
     }
 
     private Set<TestFragment> reach(String testClass, String own, String shared) {
@@ -111,6 +119,7 @@ final class TestCode {
         body.addValue(method.visibleAnnotations);
         method.instructions.forEach(body::add);
         body.method = Optional.of(code);
+        steps.put(code.key(), read(annotations(method, STEP)).texts);
         file(new Member(type.name, method.name + method.desc), body);
         if (method.desc.startsWith("()")) {
             file(new Member(type.name, method.name + "()"), body);

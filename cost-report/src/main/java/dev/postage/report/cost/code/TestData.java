@@ -18,10 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Digests the data of each test: the sources of its arguments, and the test resources that its code names. The digest leaves out where
- * the resources are, and is too short to confirm a guess of their content. Not thread-safe.
+ * Digests the data of each test: the sources of its arguments, the test resources that its code names, and the feature
+ * files of a step. The digest leaves out where the resources are, and is too short to confirm a guess of their content.
+ * Not thread-safe.
  */
 public final class TestData {
+    /** The ending of Cucumber's feature files. */
+    public static final String FEATURE = ".feature";
+
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,;|'\"]+");
     private static final Pattern ROOT =
             Pattern.compile("^(classpath\\*?:|file:)?(\\.*/)*(.*src/test/(resources(/|$))?|target/test-classes/)?");
@@ -37,6 +41,7 @@ public final class TestData {
     private final Map<String, Long> checksums = new HashMap<>();
     private final UnaryOperator<String> content;
     private final Map<String, List<String>> references = new HashMap<>();
+    private final Map<String, FeatureFile> features = new HashMap<>();
     private final Map<MethodKey, Optional<Sources>> byTest = new HashMap<>();
 
     /** The resources by each ending of their path. */
@@ -49,18 +54,20 @@ public final class TestData {
      * The data of one test.
      *
      * @param providers the methods that make its arguments
-     * @param legacyDigest what a release that only knew the default folders would have saved
+     * @param digests also those of earlier releases, which knew only the default folders, or no feature files
      */
-    public record Sources(String digest, List<MethodCode> providers, String legacyDigest) {
+    public record Sources(String digest, List<MethodCode> providers, Set<String> digests) {
         /** Also matches a baseline that saw only this part of the data. */
         public Sources withLegacy(Sources part) {
-            return new Sources(digest, providers, part.digest);
+            return new Sources(
+                    digest,
+                    providers,
+                    Stream.concat(digests.stream(), part.digests.stream()).collect(Collectors.toSet()));
         }
 
         /** Whether a baseline with this digest and this code had other data. */
         public boolean differFrom(String savedDigest, SavedCode saved) {
-            boolean same = digest.equals(savedDigest) || legacyDigest.equals(savedDigest);
-            return !same || providers.stream().anyMatch(saved::hasOtherVersionOf);
+            return !digests.contains(savedDigest) || providers.stream().anyMatch(saved::hasOtherVersionOf);
         }
     }
 
@@ -69,7 +76,7 @@ public final class TestData {
      *
      * @param resources their paths, with forward slashes and without a leading one
      * @param checksum of a resource's content; only called for those that a test names
-     * @param content the text of such a resource, or its start
+     * @param content the text of such a resource, or its start; all of a feature file
      */
     public TestData(
             Collection<CompiledClass> classes,
@@ -119,14 +126,35 @@ public final class TestData {
                 : withReferences(named(names(test, all), all.stream().anyMatch(fragment -> fragment.listsFiles)));
         Digest digest = new Digest();
         arguments.stream().map(fragment -> fragment.values.hex()).sorted().forEach(digest::text);
-        files.stream()
-                .mapToLong(path -> checksums.computeIfAbsent(path, checksum::applyAsLong))
+        addFiles(files.stream(), digest);
+        String legacy = digest.shortHex();
+        List<FeatureFile> using =
+                code.stepsOf(test).stream().flatMap(this::featuresUsing).toList();
+        using.stream().map(feature -> feature.digest().hex()).sorted().forEach(digest::text);
+        addFiles(using.stream().flatMap(feature -> referencesOf(feature.path()).stream()), digest);
+        String hex = digest.shortHex();
+        return arguments.isEmpty() && files.isEmpty() && using.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Sources(hex, methods(arguments).toList(), Set.copyOf(List.of(hex, legacy))));
+    }
+
+    private void addFiles(Stream<String> paths, Digest digest) {
+        paths.mapToLong(path -> checksums.computeIfAbsent(path, checksum::applyAsLong))
                 .sorted()
                 .forEach(digest::add);
-        String hex = digest.shortHex();
-        return arguments.isEmpty() && files.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Sources(hex, methods(arguments).toList(), hex));
+    }
+
+    /** The feature files that have the words of a step, or else all. */
+    private Stream<FeatureFile> featuresUsing(String expression) {
+        Set<String> words = FeatureFile.wordsOf(expression);
+        List<FeatureFile> all = resources.stream()
+                .filter(path -> path.endsWith(FEATURE))
+                .map(path -> features.computeIfAbsent(path, any -> FeatureFile.of(path, content.apply(path))))
+                .toList();
+        List<FeatureFile> using = all.stream()
+                .filter(feature -> feature.words().containsAll(words))
+                .toList();
+        return (using.isEmpty() ? all : using).stream();
     }
 
     /** The methods that make arguments for some of these tests, and that no test or set-up uses otherwise. */
@@ -163,8 +191,12 @@ public final class TestData {
     /** Adds the files that these name in turn, as an index does. */
     private Set<String> withReferences(Set<String> files) {
         Set<String> all = new HashSet<>(files);
-        files.forEach(path -> all.addAll(references.computeIfAbsent(path, this::namedIn)));
+        files.forEach(path -> all.addAll(referencesOf(path)));
         return all;
+    }
+
+    private List<String> referencesOf(String path) {
+        return references.computeIfAbsent(path, this::namedIn);
     }
 
     private List<String> namedIn(String path) {

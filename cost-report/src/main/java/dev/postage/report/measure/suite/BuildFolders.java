@@ -196,7 +196,8 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
     /** Empty for a file that cannot be read. */
     private static String start(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MAX_INDEX), UTF_8);
+            return new String(
+                    in.readNBytes(file.toString().endsWith(TestData.FEATURE) ? Integer.MAX_VALUE : MAX_INDEX), UTF_8);
         } catch (IOException e) {
             return "";
         }
