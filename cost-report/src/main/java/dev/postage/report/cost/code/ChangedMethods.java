@@ -13,11 +13,13 @@ import java.util.stream.Stream;
 
 /**
  * Lists the methods of the project's main code that are new or edited since a baseline, whether or not anything loaded them. It leaves
- * out methods without a body, {@link GeneratedMethods}, and those that have only moved to another class.
+ * out methods without a body, {@link GeneratedMethods}, those that have only moved to another class, and
+ * {@link ForwardingMethods} that are new or only follow their class's fields.
  */
 public final class ChangedMethods {
     private final Map<String, List<SavedMethod>> saved;
     private final Map<String, CompiledClass> classes;
+    private final ForwardingMethods forwarding;
 
     /** The top-level classes of which the baseline can tell what has changed. */
     private final Set<String> comparable = new HashSet<>();
@@ -34,6 +36,7 @@ public final class ChangedMethods {
     private ChangedMethods(SavedCode before, ProjectCode now) {
         saved = before.allClasses();
         classes = now.files().byName();
+        forwarding = new ForwardingMethods(classes);
         classes.forEach((name, type) -> identities
                 .computeIfAbsent(SourceNames.stable(name), any -> new HashSet<>())
                 .addAll(type.methods().stream().map(CodeDiff::identity).toList()));
@@ -76,14 +79,29 @@ public final class ChangedMethods {
                 .filter(each -> !present.contains(CodeDiff.identity(each)))
                 .map(SavedMethod::name)
                 .collect(Collectors.toSet());
+        boolean otherFields = type.methods().stream()
+                .anyMatch(
+                        it -> it.key().name().equals(MethodCode.DECLARATION) && !known.contains(CodeDiff.identity(it)));
         List<CodeChange> changes = type.methods().stream()
                 .filter(method -> !method.lines().isEmpty())
                 .filter(method -> detailed.containsKey(method.key()) || !known.contains(CodeDiff.identity(method)))
                 .filter(method -> existed(method, names) || !departed.contains(CodeDiff.identity(method)))
+                .filter(method -> isEditedByHand(method, before, otherFields) || !forwarding.includes(method.key()))
                 .map(method -> detailed.getOrDefault(method.key(), change(method, replaced)))
                 .toList();
         Set<MethodKey> generated = changes.isEmpty() ? Set.of() : GeneratedMethods.in(type);
         return changes.stream().filter(change -> !generated.contains(change.key()));
+    }
+
+    /** A generator rewrites a method only if the fields change, and never turns a calculation into an accessor. */
+    private static boolean isEditedByHand(MethodCode method, List<SavedMethod> before, boolean otherFields) {
+        List<SavedMethod> versions =
+                before.stream().filter(old -> old.hasNameOf(method)).toList();
+        boolean simplified = method.calls().isEmpty()
+                && versions.stream()
+                        .noneMatch(old -> old.calls().isEmpty()
+                                && old.lineTokens().size() <= method.lines().size());
+        return !versions.isEmpty() && (!otherFields || simplified);
     }
 
     private static boolean existed(MethodCode method, Set<String> before) {
