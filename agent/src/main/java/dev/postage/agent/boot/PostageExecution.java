@@ -26,8 +26,8 @@ public class PostageExecution {
     /** Whether it is a set-up method that has started something for all tests. */
     public boolean startsOnce;
 
-    /** Whether a {@code StackOverflowError} was thrown. */
-    public boolean overflowed;
+    /** The last {@code StackOverflowError} that was thrown; null if none was. */
+    public Throwable overflow;
 
     /** The name of code that ran uncounted, other than as one-time work; null if none has. */
     public String uncounted;

@@ -122,7 +122,7 @@ public final class PostageInvocations {
         }
         if (thrown instanceof StackOverflowError) {
             for (PostageExecution each = state.currentInvocation; each != null; each = each.around) {
-                each.overflowed = true;
+                each.overflow = thrown;
             }
         }
     }

@@ -18,7 +18,6 @@ import dev.postage.agent.collect.rows.SuspendedInvocation;
 import dev.postage.agent.collect.rows.TestRun;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
 import dev.postage.agent.collect.totals.BackgroundMeters;
-import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.CounterTotals;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.InvocationDetails;
@@ -220,7 +219,7 @@ public final class InvocationCosts {
         if (execution.test != null && execution.point != null) {
             requests.orElseThrow().tests.settleWaiting();
         }
-        if (thrown && execution.overflowed && execution.point instanceof InvocationStatistics point) {
+        if (thrown && execution.overflow != null && execution.point instanceof InvocationStatistics point) {
             point.adviseOnStackSize();
         }
     }
@@ -241,13 +240,13 @@ public final class InvocationCosts {
 
     /** Adds what the thread has noticed during an invocation to its cost. */
     static InvocationCost observed(PostageExecution execution, InvocationCost counted, boolean thrown) {
-        if (!execution.overflowed && execution.uncounted == null && execution.arguments == 0) {
+        if (execution.overflow == null && execution.uncounted == null && execution.arguments == 0) {
             return counted;
         }
         String uncounted = execution.uncounted == null ? "" : UncountedCode.PROBLEM + execution.uncounted;
-        String problem = !execution.overflowed ? uncounted : thrown ? OVERFLOWED + ADVICE : OVERFLOWED;
-        return counted.with(counted.details.plus(
-                new InvocationDetails(InvocationDetails.NONE.oneTime, CodeUse.NONE, execution.arguments, problem), 1));
+        String problem = execution.overflow == null ? uncounted : thrown ? OVERFLOWED + ADVICE : OVERFLOWED;
+        return counted.with(
+                counted.details.plus(new InvocationDetails(execution.arguments, problem, execution.overflow), 1));
     }
 
     private synchronized void add(PostageExecution execution, InvocationCost counted, boolean thrown) {

@@ -82,7 +82,9 @@ final class SuiteGateIT {
     @Test
     void aTestThatOverflowsIsLeftOutAndTheOthersAreSaved() throws IOException {
         assertThat(saving.err())
-                .contains("Left out, because it overflowed the stack: Suite.ring.", "(exit code 0)")
+                .contains(
+                        "Left out, because Suite.down recursed until it overflowed the stack: Suite.ring.",
+                        "(exit code 0)")
                 .doesNotContain("lower bounds", "Ended with an exception");
         assertThat(Files.readString(folder.resolve("baselines/main.tests")))
                 .contains("scenario Suite.drops()V", "scenario Suite.refuses()V", "scenario Suite.nests()V")

@@ -58,7 +58,11 @@ public final class CodeCountsBuilder {
         for (int row = 0; row < rows.length; row += CodeUse.ROW) {
             uses.add(new CodeCounts.Use(index(rows[row]), rows[row + 1], rows[row + 2], rows[row + 3]));
         }
-        return new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, all.problem)
+        // reading a stack trace initialises classes and caches their names, so it waits until the counts are taken
+        String problem = all.overflow == null
+                ? all.problem
+                : Recursion.explain(all.problem, all.overflow.getStackTrace(), units);
+        return new CodeCounts.Point(oneTime(first), oneTime(later), uses, all.arguments, problem)
                 .with(methods.named(all.inclusive));
     }
 

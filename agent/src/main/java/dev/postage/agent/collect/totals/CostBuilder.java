@@ -164,6 +164,6 @@ public final class CostBuilder {
         }
         String problem = sizeMissing || oneTime.sizeMissing ? CLASS_GONE : "";
         return totals().plus(oneTime.totals())
-                .with(new InvocationDetails(oneTime.sums, code.build(), inclusive, null, 0, problem));
+                .with(new InvocationDetails(oneTime.sums, code.build(), inclusive, null, 0, problem, null));
     }
 }

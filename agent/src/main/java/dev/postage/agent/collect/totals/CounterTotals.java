@@ -84,7 +84,13 @@ public final class CounterTotals {
     private InvocationCost plus(InvocationCost production, CostBuilder scaffolding) {
         InvocationCost more = scaffolding.build(new CostBuilder(this), CodeUse.NONE);
         return production.plus(more.with(new InvocationDetails(
-                more.details.oneTime, more.details.code, CodeUse.NONE, more, 0, more.details.problem)));
+                more.details.oneTime,
+                more.details.code,
+                CodeUse.NONE,
+                more,
+                0,
+                more.details.problem,
+                more.details.overflow)));
     }
 
     /**

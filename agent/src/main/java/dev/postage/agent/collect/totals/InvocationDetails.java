@@ -4,8 +4,7 @@ import java.util.Arrays;
 
 /** What is known about one or more invocations besides their totals. Immutable. */
 public final class InvocationDetails {
-    public static final InvocationDetails NONE =
-            new InvocationDetails(new long[CounterTotals.STANDARD], CodeUse.NONE, 0, "");
+    public static final InvocationDetails NONE = new InvocationDetails(0, "", null);
 
     /** The one-time work, which the totals include, in their order. The extra metrics may be missing if they are all zero. */
     public final long[] oneTime;
@@ -25,9 +24,12 @@ public final class InvocationDetails {
     /** Why the counts cannot be trusted, as a clause; empty if they can. */
     public final String problem;
 
-    /** @param oneTime not copied */
-    public InvocationDetails(long[] oneTime, CodeUse code, int arguments, String problem) {
-        this(oneTime, code, CodeUse.NONE, null, arguments, problem);
+    /** The error behind that problem, if the stack overflowed; otherwise null. */
+    public final Throwable overflow;
+
+    /** Details without any work. */
+    public InvocationDetails(int arguments, String problem, Throwable overflow) {
+        this(new long[CounterTotals.STANDARD], CodeUse.NONE, CodeUse.NONE, null, arguments, problem, overflow);
     }
 
     InvocationDetails(
@@ -36,13 +38,15 @@ public final class InvocationDetails {
             CodeUse inclusive,
             InvocationCost scaffolding,
             int arguments,
-            String problem) {
+            String problem,
+            Throwable overflow) {
         this.scaffolding = scaffolding;
         this.inclusive = inclusive;
         this.oneTime = oneTime;
         this.code = code;
         this.arguments = arguments;
         this.problem = problem;
+        this.overflow = overflow;
     }
 
     /**
@@ -63,6 +67,7 @@ public final class InvocationDetails {
                         ? InvocationCost.sum(scaffolding, other.scaffolding)
                         : scaffolding.minus(other.scaffolding),
                 arguments + sign * other.arguments,
-                problem.isEmpty() ? other.problem : problem);
+                problem.isEmpty() ? other.problem : problem,
+                problem.isEmpty() ? other.overflow : overflow);
     }
 }

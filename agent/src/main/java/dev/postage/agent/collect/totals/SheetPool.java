@@ -46,7 +46,7 @@ public final class SheetPool {
         for (int i = parts.length - 1; i >= 0; i--) {
             PostageBuffers.takeBack(parts[i]);
         }
-        if (size < free.length && !execution.overflowed) {
+        if (size < free.length && execution.overflow == null) {
             free[size++] = execution.sheet;
         }
     }
