@@ -63,6 +63,8 @@ package dev.postage.agent.counts;
  *                      block 18. Then count, and count x set-up method: four texts as in block 9, later runs, four
  *                      costs, details as in blocks 18, 21 and 22, and its scaffolding. Then a list of block 22 for
  *                      other threads. Comes after blocks 20 to 23; left out if methods were not totalled
+ *   25    unstamped    for each resource of block 23, the same for a digest that leaves out more of the build's commit
+ *                      and time. Comes after block 23; left out if all digests are the same
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),
@@ -118,9 +120,10 @@ final class CountsFormat {
 
     static final int RESOURCES = 23;
     static final int PRODUCTION = 24;
+    static final int UNSTAMPED = 25;
 
     /** Raise it with each new type of block; the property tests then demand files that have one. */
-    static final int LAST_TYPE = PRODUCTION;
+    static final int LAST_TYPE = UNSTAMPED;
 
     static final int MAGIC_LENGTH = 8;
     static final int VERSION_LENGTH = 2;

@@ -1,8 +1,11 @@
 package dev.postage.agent.library;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 
-/** The files that compilers and build plugins put among a project's resources, to describe its code or its build. */
+/** What compilers and build plugins put among a project's resources, to describe its code or its build. */
 public final class BuildMetadata {
     private static final List<String> ENDINGS = List.of(
             ".kotlin_module",
@@ -13,7 +16,45 @@ public final class BuildMetadata {
             "/git.properties",
             "/git.json");
 
+    /** A key or a placeholder for the commit or the time of a build. */
+    private static final String NAME = "(?i:[\\w.-]{0,60}?(?:branch(?:.?name)?|revision|timestamp"
+            + "|commit.?(?:id|hash|sha)[\\w.]*|(?:git|scm|buil[dt])[-._]?"
+            + "(?:commit[\\w.]*|sha|hash|number|time|date|describe|tags?|dirty|at|on)))";
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?:\\$\\{|@)(?:commit|date|" + NAME + ")[}@]");
+    private static final Pattern OTHER_PLACEHOLDER = Pattern.compile("\\$[{\\w]|@[\\w.-]+@");
+    private static final Pattern STAMP =
+            Pattern.compile("(?<![\\w.-])" + NAME + "\"? *[=:>] *+\"?+(?!true|false)[^\",<]*"
+                    // a hash, also as git describe prints it, and the seconds since the epoch
+                    + "|(?:-\\d+-g[0-9a-f]{7,40}|\\b(?=\\d*[a-f])[0-9a-f]{7,40})\\b(?:-dirty)?|\\b1[7-9]\\d{8}\\b"
+                    // a date, or a hash without letters, unless it is a round number or the value of any other key
+                    + "|(?:(?<=(?<![\\w.-])(?i:commit|date|built)\"? ?[=:>] ?\"?)|(?<![=:>.] {0,9}\"?))"
+                    + "\\b(?:20\\d\\d-\\d\\d-\\d\\d|\\d{7,40}(?<!000))\\b");
+
     private BuildMetadata() {}
+
+    /**
+     * A text without the commit and the time that a build has filled in. Lines that its source has too stay as they are.
+     *
+     * @param source empty if the build has generated all of the text
+     */
+    public static String withoutStamps(String built, String source) {
+        String[] lines = built.split("\n", -1);
+        String[] template = source.split("\n", -1);
+        Set<String> written = new HashSet<>(List.of(template));
+        for (int i = 0; i < lines.length; i++) {
+            if (!written.contains(lines[i])) {
+                boolean onlyStamps = template.length == lines.length && hasOnlyStamps(template[i]);
+                lines[i] = onlyStamps ? template[i] : STAMP.matcher(lines[i]).replaceAll("");
+            }
+        }
+        return String.join("\n", lines);
+    }
+
+    private static boolean hasOnlyStamps(String template) {
+        String rest = PLACEHOLDER.matcher(template).replaceAll("");
+        return !rest.equals(template) && !OTHER_PLACEHOLDER.matcher(rest).find();
+    }
 
     /** Whether the resource with this path on the class path is such a file. */
     public static boolean includes(String name) {

@@ -138,7 +138,9 @@ final class CountsArbitraries {
                                 .ofSize(points))
                 .as(CodeCounts::new)
                 .flatMap(code -> Combinators.combine(
-                                text(), Arbitraries.integers().between(OwnResource.UNREAD, OwnResource.MAX_DIGEST))
+                                text(),
+                                Arbitraries.integers().between(OwnResource.UNREAD, OwnResource.MAX_DIGEST),
+                                Arbitraries.integers().between(OwnResource.UNREAD, OwnResource.MAX_DIGEST))
                         .as(OwnResource::new)
                         .list()
                         .ofMaxSize(3)

@@ -39,6 +39,7 @@ final class ResourcesIT {
     void onlyAMainResourceThatWasReadIsACauseAndItsContentStaysSecret() throws Exception {
         Sources.compile(folder.resolve("target/classes"), "", Map.of("Shop", SHOP));
         Files.createDirectories(folder.resolve("target/test-classes"));
+        Files.createDirectories(folder.resolve("src/main/java"));
         run(10);
         CommandLineRun.of(folder, "read", "shop.counts", "--save-baseline", "main")
                 .ends(0);
@@ -61,8 +62,12 @@ final class ResourcesIT {
         for (String name : List.of("classes/application", "classes/git", "classes/unread", "test-classes/fixture")) {
             Files.writeString(folder.resolve("target/" + name + ".properties"), "password=hunter2\nrounds=" + rounds);
         }
+        Files.writeString(folder.resolve("target/classes/version.properties"), "id=4632c14" + rounds);
         String classPath = "target/classes" + File.pathSeparator + "target/test-classes";
         SuiteJvm.run(
-                folder, "shop", "test=Shop#sells", List.of("-cp", classPath, "Shop", "git", "fixture", "application"));
+                folder,
+                "shop",
+                "test=Shop#sells",
+                List.of("-cp", classPath, "Shop", "git", "version", "fixture", "application"));
     }
 }

@@ -135,11 +135,10 @@ public final class OwnResources {
                 continue;
             }
             if (file.isFile()) {
-                found.add(new OwnResource(
-                        name,
+                found.add(
                         wasRead(root, name, read)
-                                ? ResourceDigest.of(name, new FileInputStream(file))
-                                : OwnResource.UNREAD));
+                                ? ResourceDigest.of(root, name, new FileInputStream(file))
+                                : new OwnResource(name, OwnResource.UNREAD));
             } else if (file.equals(file.getCanonicalFile())) { // a link may form a cycle
                 addFolder(root, name + "/", read, found);
             }
@@ -152,11 +151,10 @@ public final class OwnResources {
                 ZipEntry entry = entries.nextElement();
                 String name = entry.getName();
                 if (!entry.isDirectory() && isResource(name)) {
-                    found.add(new OwnResource(
-                            name,
+                    found.add(
                             wasRead(root, name, read)
-                                    ? ResourceDigest.of(name, jar.getInputStream(entry))
-                                    : OwnResource.UNREAD));
+                                    ? ResourceDigest.of(root, name, jar.getInputStream(entry))
+                                    : new OwnResource(name, OwnResource.UNREAD));
                 }
             }
         }

@@ -1,6 +1,9 @@
 package dev.postage.agent.collect.classes;
 
 import dev.postage.agent.counts.OwnResource;
+import dev.postage.agent.library.BuildMetadata;
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +15,7 @@ final class ResourceDigest {
     /** Only this many bytes are searched for comments and stamps, because instrumented patterns are slow. */
     private static final int HEAD = 1 << 15;
 
+    private static final Pattern OUTPUT = Pattern.compile("^(.*)[/\\\\](target|build)[/\\\\].*");
     private static final Pattern SETTINGS = Pattern.compile(".*\\.(properties|ya?ml|conf|toml)");
     private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*+(#.*+)?(\\n|\\z)");
     private static final Pattern STAMP = Pattern.compile("\\b(?:"
@@ -25,20 +29,50 @@ final class ResourceDigest {
 
     private ResourceDigest() {}
 
-    /** Reads and closes the stream. The result has 16 bits, too few to confirm a guess of a secret. */
-    static int of(String name, InputStream content) throws IOException {
+    /**
+     * Reads and closes the stream. A digest has 16 bits, too few to confirm a guess of a secret.
+     *
+     * @param root the folder or jar on the class path that has the resource
+     */
+    static OwnResource of(File root, String name, InputStream content) throws IOException {
         try (content) {
+            String head = head(name, content);
+            CRC32 legacy = new CRC32();
             CRC32 checksum = new CRC32();
-            String head = next(content);
-            head = SETTINGS.matcher(name).matches()
-                    ? COMMENT.matcher(head + "\n").replaceAll("")
-                    : head;
-            checksum.update(STAMP.matcher(head).replaceAll("").getBytes(StandardCharsets.ISO_8859_1));
+            legacy.update(head.getBytes(StandardCharsets.ISO_8859_1));
+            checksum.update(unstamped(root, name, head).getBytes(StandardCharsets.ISO_8859_1));
             for (String more = next(content); !more.isEmpty(); more = next(content)) {
+                legacy.update(more.getBytes(StandardCharsets.ISO_8859_1));
                 checksum.update(more.getBytes(StandardCharsets.ISO_8859_1));
             }
-            return (int) checksum.getValue() & OwnResource.MAX_DIGEST;
+            return new OwnResource(
+                    name,
+                    (int) checksum.getValue() & OwnResource.MAX_DIGEST,
+                    (int) legacy.getValue() & OwnResource.MAX_DIGEST);
         }
+    }
+
+    private static String head(String name, InputStream content) throws IOException {
+        String head = next(content);
+        String text =
+                SETTINGS.matcher(name).matches() ? COMMENT.matcher(head + "\n").replaceAll("") : head;
+        return STAMP.matcher(text).replaceAll("");
+    }
+
+    /** Only the module's sources can tell what the build has written, and what a person has. */
+    private static String unstamped(File root, String name, String head) throws IOException {
+        File[] folders = new File(OUTPUT.matcher(root.getPath()).replaceFirst("$1"), "src/main").listFiles();
+        if (folders == null) {
+            return head;
+        }
+        for (File folder : folders) {
+            if (new File(folder, name).isFile()) {
+                try (InputStream source = new FileInputStream(new File(folder, name))) {
+                    return BuildMetadata.withoutStamps(head, head(name, source));
+                }
+            }
+        }
+        return BuildMetadata.withoutStamps(head, "");
     }
 
     /** The next {@link #HEAD} bytes that are not carriage returns. */

@@ -2,14 +2,21 @@ package dev.postage.agent.collect.classes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.OwnResource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ResourceDigestTest {
+    @TempDir
+    private Path module;
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             at=2026-01-02T03:04:05Z          | at=2027-11-12T13:14:15.123Z
@@ -42,7 +49,84 @@ final class ResourceDigestTest {
         assertThat(digest(large)).isEqualTo(digest(large.replace("\n", "\r\n"))).isNotEqualTo(digest(large + "a"));
     }
 
-    private static int digest(String text) throws IOException {
-        return ResourceDigest.of("a.properties", new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            4632c144                                  | 14fe90ba
+            4632144                                   | 14fe90b
+            4632c1447b0e5d4632c1447b0e5d4632c1447b0e  | 14fe90ba14fe90ba14fe90ba14fe90ba14fe90ba
+            v1.2                                      | v1.2-3-g14fe90b-dirty
+            id=1.2-4632c14                            | id=1.2-14fe90b
+            {"commit": "4632144", "branch": "main"}   | {"commit": "14fe90b", "branch": "fix/tea"}
+            <scmBranch>main</scmBranch>               | <scmBranch>topic</scmBranch>
+            at=1798723596                             | at=1798723597
+            Shop 1.2, built 2026-01-02                | Shop 1.2, built 2026-01-03
+            Shop 1.2, built 2026-01-02 03:04:05       | Shop 1.2, built 2026-01-03 13:14:15
+            date=2026-01-02                           | date=2026-01-03
+            """)
+    void aGeneratedStampIsNoChangeAndHidesNone(String one, String other) throws IOException {
+        Files.createDirectories(module.resolve("src/main/java"));
+
+        assertThat(digest(one + "\nbatch=10"))
+                .isEqualTo(digest(other + "\nbatch=10"))
+                .isNotEqualTo(digest(one + "\nbatch=1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            since=${since}               | since=2026-01-02    | since=2020-01-02
+            size=@size@                  | size=1048576        | size=2097152
+            limit ${rows}                | limit 1000000       | limit 2000000
+            time=${wait}                 | time=10             | time=20
+            auto.commit=${db.autoCommit} | auto.commit=true    | auto.commit=false
+            use.timestamp=${stamps}      | use.timestamp=true  | use.timestamp=false
+            ${git.commit.id} ${mode}     | 4632c144 fast       | 14fe90ba safe
+            """)
+    void aSettingThatTheBuildFillsInIsAChange(String source, String one, String other) throws IOException {
+        writeSource(source);
+
+        assertThat(digest(one)).isNotEqualTo(digest(other));
+    }
+
+    @Test
+    void aPlaceholderTellsWhatAnyValueIs() throws IOException {
+        writeSource("From ${git.branch} on @maven.build.timestamp@\nbatch=${batch}");
+
+        assertThat(digest("From main on 2 January\nbatch=10"))
+                .isEqualTo(digest("From topic on 3 January\nbatch=10"))
+                .isNotEqualTo(digest("From main on 2 January\nbatch=1"));
+    }
+
+    @Test
+    void whatAPersonWroteIsNoStamp() throws IOException {
+        assertThat(digest("seed=4632c144")).as("without sources").isNotEqualTo(digest("seed=14fe90ba"));
+        writeSource("seed=4632c144");
+        int before = digest("seed=4632c144");
+        writeSource("seed=14fe90ba");
+
+        assertThat(digest("seed=14fe90ba")).isNotEqualTo(before);
+    }
+
+    @Test
+    void theLegacyDigestKeepsTheHash() throws IOException {
+        int withoutSources = digest("4632c144");
+        Files.createDirectories(module.resolve("src/main/java"));
+
+        assertThat(read("4632c144").legacyDigest()).isEqualTo(withoutSources).isNotEqualTo(digest("4632c144"));
+    }
+
+    private void writeSource(String text) throws IOException {
+        Files.writeString(
+                Files.createDirectories(module.resolve("src/main/resources")).resolve("a.properties"), text);
+    }
+
+    private int digest(String text) throws IOException {
+        return read(text).digest();
+    }
+
+    private OwnResource read(String text) throws IOException {
+        return ResourceDigest.of(
+                module.resolve("target/classes").toFile(),
+                "a.properties",
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

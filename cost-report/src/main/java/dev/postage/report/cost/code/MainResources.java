@@ -16,14 +16,21 @@ import java.util.stream.Stream;
  * The main resources on the class path of a suite.
  *
  * @param digests by name, those of the copies that were read; several modules may have one
+ * @param legacy the same as an older baseline would have them; never saved
  * @param listed false if the counts or the baseline say nothing about resources, so that none counts as changed
  */
-public record MainResources(SortedMap<String, SortedSet<String>> digests, boolean listed) {
+public record MainResources(
+        SortedMap<String, SortedSet<String>> digests, Map<String, SortedSet<String>> legacy, boolean listed) {
     public static final MainResources UNKNOWN = new MainResources(Collections.emptySortedMap(), false);
 
     /** Settings and queries decide how much work is done more often than texts and templates do. */
     private static final Pattern LIKELY_CAUSE =
             Pattern.compile("(?i)application|config|persistence|hibernate|mapper|logback|log4j|logging|\\.sql$");
+
+    /** The resources of a baseline. */
+    public MainResources(SortedMap<String, SortedSet<String>> digests, boolean listed) {
+        this(digests, Map.of(), listed);
+    }
 
     /**
      * The resources that were edited, added or deleted and that a JVM read, the likeliest cause of growth first.
@@ -52,9 +59,10 @@ public record MainResources(SortedMap<String, SortedSet<String>> digests, boolea
         if (isUnread(name) || before.isUnread(name)) {
             return false;
         }
-        return whole
-                ? !before.read(name).equals(read(name))
-                : !before.read(name).containsAll(read(name));
+        return Stream.of(read(name), legacy.getOrDefault(name, read(name)))
+                .noneMatch(now -> whole
+                        ? before.read(name).equals(now)
+                        : before.read(name).containsAll(now));
     }
 
     /** What a new save records. Unread resources keep their digests, because reading may depend on chance. */

@@ -51,6 +51,7 @@ final class CodeReader {
     private final Map<MethodKey, Long> executed = new HashMap<>();
     private final Map<MethodKey, String> otherThreads = new HashMap<>();
     private final SortedMap<String, SortedSet<String>> resources = new TreeMap<>();
+    private final Map<String, SortedSet<String>> legacyResources = new HashMap<>();
     private boolean resourcesListed = true;
 
     /**
@@ -79,6 +80,9 @@ final class CodeReader {
         Set<String> digests = resources.computeIfAbsent(resource.name(), name -> new TreeSet<>());
         if (resource.digest() != OwnResource.UNREAD) {
             digests.add(HexFormat.of().toHexDigits((short) resource.digest()));
+            legacyResources
+                    .computeIfAbsent(resource.name(), name -> new TreeSet<>())
+                    .add(HexFormat.of().toHexDigits((short) resource.legacyDigest()));
         }
     }
 
@@ -181,7 +185,7 @@ final class CodeReader {
                 built,
                 data,
                 providers,
-                new MainResources(resources, resourcesListed && !classNames.isEmpty()));
+                new MainResources(resources, legacyResources, resourcesListed && !classNames.isEmpty()));
     }
 
     /** The binary names of the project's classes that the JVMs so far have loaded. */
