@@ -34,6 +34,7 @@ public final class Build {
     private final Cleanup cleanup;
     private final Steps steps;
     private final TestJdks jdks = new TestJdks();
+private final Leftovers leftovers = new Leftovers();
     private List<Path> changed = List.of();
     private List<Integer> shard = List.of();
     private List<String> renamed = List.of();
@@ -134,7 +135,10 @@ public final class Build {
         return result;
     }
 
-    /** Runs tests of a commit that {@link #runFirst} has built. */
+    /** What the tests of all runs so far have written. */
+Leftovers leftovers() { return leftovers; }
+
+/** Runs tests of a commit that {@link #runFirst} has built. */
     public BuildResult runAgain(TestSelection tests, String step)
             throws LaunchException, IOException, InterruptedException {
         return run(tests, step, new SourceLengths(Map.of()));
@@ -208,6 +212,7 @@ public final class Build {
                             + " folder inside the project, for example with a property or profile after '--'");
         }
         jdks.learn(facts);
+leftovers.learn(facts);
         return new BuildReader(tool, checkout, folder(), facts, output, secrets).read(sources.changed());
     }
 

@@ -1,5 +1,8 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.compare.tools.FileTree;
+import java.nio.file.LinkOption;
+
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
@@ -35,7 +38,8 @@ public final class Checkout implements Builds {
     private final Map<Commit, BuildResult> builds = new HashMap<>();
     private final List<Commit> commits = new ArrayList<>();
     private final Set<Commit> mixed = new HashSet<>();
-    private final List<String> notes = new ArrayList<>();
+    private final Map<Commit, List<Path>> sources = new HashMap<>();
+private final List<String> notes = new ArrayList<>();
     private Optional<Commit> current = Optional.empty();
 
     /**
@@ -107,7 +111,8 @@ public final class Checkout implements Builds {
         if (builds.isEmpty()) {
             build.hide(repository.included());
         }
-        String testing = step + " " + commit.name();
+        if (!first && tests.kind() == TestSelection.Kind.ORDINARY) { restoreFiles(commit); }
+String testing = step + " " + commit.name();
         steps.step(first ? "building " + commit.name() : testing);
         BuildResult result = first
                 ? build.runFirst(tests, testing, () -> repository.checkOut(commit.hash(), root))
@@ -141,14 +146,13 @@ public final class Checkout implements Builds {
     public Commit withTestsOf(Commit other, Commit commit) throws LaunchException, IOException, InterruptedException {
         Set<Path> tests = new HashSet<>();
         for (Commit side : List.of(other, commit)) {
-            build(side);
-            for (BuiltModule module : builds.get(side).modules()) {
+            build(side); restoreFiles(side); for (BuiltModule module : builds.get(side).modules()) {
                 tests.addAll(module.folders().ownedByTests());
             }
         }
         Commit mix = new Commit(other.name() + " on the code of " + commit.name(), commit.hash());
-        commits.add(mix);
-        mixed.add(mix);
+if (mixed.add(mix)) { commits.add(mix); }
+FileTree.delete(aside(mix));
         builds.put(mix, builds.get(commit));
         new MixedCopy(tests.stream()
                         .filter(folder -> folder.startsWith(root))
@@ -158,7 +162,19 @@ public final class Checkout implements Builds {
         return mix;
     }
 
-    /** Builds a commit as {@link #build} does, and reads the main code of all its modules, by their names. */
+    /** Undoes what the tests of the current commit have done to its files, which could spare another run its work. */
+private void restoreFiles(Commit commit) throws LaunchException, IOException, InterruptedException {
+    build.leftovers().removeFrom(root, builds.get(commit).modules());
+    List<Path> missing = sources.getOrDefault(commit, List.of()).stream().filter(path -> Files.notExists(path, LinkOption.NOFOLLOW_LINKS)).toList();
+    if (missing.isEmpty()) { return; }
+    try (Cleanup.Held<Path> fresh = repository.checkOut(commit.hash(), root.getParent().resolveSibling("fresh"))) {
+        for (Path path : missing) {
+            FileTree.copyEntry(fresh.value().resolve(root.relativize(path)), path, LinkOption.NOFOLLOW_LINKS);
+        }
+    }
+}
+
+/** Builds a commit as {@link #build} does, and reads the main code of all its modules, by their names. */
     public Map<String, List<CompiledClass>> mainCode(Commit commit)
             throws LaunchException, IOException, InterruptedException {
         build(commit);
@@ -221,7 +237,8 @@ public final class Checkout implements Builds {
             commits.add(commit);
             Files.createDirectories(root.getParent());
             repository.checkOut(commit.hash(), root);
-            repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
+sources.put(commit, Leftovers.pathsIn(root));
+repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
         }
     }
 

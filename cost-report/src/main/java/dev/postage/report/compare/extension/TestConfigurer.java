@@ -23,7 +23,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         Exchange.report(module, "running", execution.getArtifactId() + ":" + execution.getGoal());
         try {
             new ModuleReporter(module).reportExecution(execution, parameters);
-            if (execution.getArtifactId().matches("maven-(surefire|failsafe)-plugin")) {
+            if (runsTests(execution)) {
                 reportClassPath(module);
                 configureTests(module, execution, parameters);
             } else if (execution.getArtifactId().equals("jacoco-maven-plugin")) {
@@ -73,6 +73,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         reportEveryTest(parameters, reports);
         reportTestClasses(module, parameters);
         Exchange.report(module, "reports", reports);
+Exchange.report(module, "testing", System.currentTimeMillis());
         if (Exchange.isSet("agent") && !execution.getGoal().equals("verify")) {
             new CountedJvm(module, parameters).attachAgent();
         }
@@ -115,8 +116,18 @@ public final class TestConfigurer implements MojoExecutionListener {
     }
 
     @Override
-    public void afterMojoExecutionSuccess(MojoExecutionEvent event) {}
+    public void afterMojoExecutionSuccess(MojoExecutionEvent event) {
+        if (runsTests(event.getExecution())) {
+            Exchange.report(event.getProject(), "tested", System.currentTimeMillis());
+        }
+    }
 
     @Override
-    public void afterExecutionFailure(MojoExecutionEvent event) {}
+    public void afterExecutionFailure(MojoExecutionEvent event) {
+        afterMojoExecutionSuccess(event);
+    }
+
+    private static boolean runsTests(MojoExecution execution) {
+        return execution.getArtifactId().matches("maven-(surefire|failsafe)-plugin");
+    }
 }

@@ -41,7 +41,7 @@ public final class MovedTests {
                 followed(before.ran()),
                 followed(before.skipped()),
                 followed(before.missing()),
-                before.code(),
+                before.code(), before.testCode(),
                 before.methodCosts(),
                 before.notes());
     }

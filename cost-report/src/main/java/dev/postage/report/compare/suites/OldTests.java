@@ -1,5 +1,17 @@
 package dev.postage.report.compare.suites;
 
+import java.net.URL;
+import java.net.URLClassLoader;
+
+import dev.postage.report.cost.code.AllowedTests;
+import java.util.ArrayList;
+import java.util.Collection;
+import dev.postage.report.cost.code.CompiledClass;
+import java.io.InputStream;
+import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.runs.MethodKey;
+import java.io.UncheckedIOException;
+
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.Edits;
@@ -60,21 +72,31 @@ record OldTests(Set<String> kept, Set<String> gone, boolean lostScenario) {
 
     /** A build may report a test under the display name of its class, so only the method is compared. */
     private boolean hasMethodOf(ReportedTest test) {
-        String method = "." + test.name().replaceFirst("(?s)\\s*[(\\[{].*", "");
-        return Stream.concat(kept.stream(), gone.stream()).anyMatch(name -> name.endsWith(method));
+        String method = "." + test.method();
+return Stream.concat(kept.stream(), gone.stream()).anyMatch(name -> name.endsWith(method));
     }
 
     /**
      * Edits the class files of a module that has the base's tests, as {@link TestPorter} says.
      *
+     * @param tested false if only its classes may be used, by the tests that this describes
      * @return the names of the edited classes
      */
-    Set<String> port(BuiltModule module, Edits edits, SuiteCost today) throws IOException {
+    Set<String> port(BuiltModule module, boolean tested, SavedSuites before, Edits edits, CountedSuites now)
+            throws IOException {
         for (Path feature : lostScenario ? FileTree.files(module.folder(), "*.feature") : List.<Path>of()) {
             Files.delete(feature);
         }
-        Map<String, byte[]> ported = TestPorter.port(
-                module.folders().classes(true), edits, today.code().executed().keySet(), kept, gone);
+        Set<MethodKey> executed = now.suites().values().stream()
+                .flatMap(suite -> suite.code().executed().keySet().stream())
+                .collect(Collectors.toSet());
+        Map<String, byte[]> ported;
+        try (URLClassLoader classPath = classPathOf(module)) {
+            ported = new TestPorter(edits, executed, name -> read(classPath, name))
+                    .port(module.folders().classes(true), new AllowedTests(before.testCode(), kept, gone), tested);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
         for (Path folder : module.layout().tests()) {
             for (Map.Entry<String, byte[]> type : ported.entrySet()) {
                 Path file = folder.resolve(type.getKey().replace('.', '/') + ".class");
@@ -84,5 +106,34 @@ record OldTests(Set<String> kept, Set<String> gone, boolean lostScenario) {
             }
         }
         return ported.keySet();
+    }
+
+    /** The tests of several modules together. */
+    static OldTests all(Collection<OldTests> modules) {
+        return new OldTests(
+                modules.stream().flatMap(each -> each.kept.stream()).collect(Collectors.toSet()),
+                modules.stream().flatMap(each -> each.gone.stream()).collect(Collectors.toSet()),
+                false);
+    }
+
+    /** Only finds files, and never loads a class. */
+    private static URLClassLoader classPathOf(BuiltModule module) throws IOException {
+        List<URL> entries = new ArrayList<>();
+        for (Jar jar : module.classPath()) {
+            entries.add(jar.file().toUri().toURL());
+        }
+        return new URLClassLoader(entries.toArray(URL[]::new), null);
+    }
+
+    private static Optional<byte[]> read(URLClassLoader classPath, String name) {
+        if (classPath.findResource(name + ".class") == null) {
+            return Optional.empty();
+        }
+        try (InputStream file = classPath.getResourceAsStream(name + ".class")) {
+            return Optional.of(file.readAllBytes())
+                    .filter(bytes -> CompiledClass.nameIn(bytes).isPresent());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

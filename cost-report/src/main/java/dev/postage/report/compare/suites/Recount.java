@@ -1,5 +1,7 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.cost.code.Edits;
+
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.suite.RowKind;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  * @param first the working tree's first run
  * @param notes receives a sentence if some rows could not be counted again
  */
-record Recount(SuiteCounter base, SuiteCounter now, SavedSuites before, CountedSuites first, List<String> notes) {
+record Recount(SuiteCounter base, SuiteCounter now, SavedSuites before, CountedSuites first, Edits edits, List<String> notes) {
     /** A test that both build tools can select by its name. */
     private static final Pattern SELECTABLE = Pattern.compile("([\\w.$]+)\\.([\\w ]+)");
 
@@ -179,7 +181,7 @@ record Recount(SuiteCounter base, SuiteCounter now, SavedSuites before, CountedS
             SavedSuite saved = SuiteBaseline.of(earlier)
                     .named("base", module.judge().base().newName());
             List<JudgedTest> due = due(scope, module);
-            Rerun.OfBothCommits rerun = Rerun.OfBothCommits.of(due, saved.comparable(later), saved);
+            Rerun.OfBothCommits rerun = Rerun.OfBothCommits.of(due, saved.comparable(later), saved, edits.changes());
             due.stream()
                     .filter(scope == Scope.CLASSES ? rerun::confirms : rerun::covers)
                     .map(row -> row.cost().method())

@@ -28,6 +28,11 @@ public record ReportedTest(String module, String className, String name) {
         return new ReportedTest(module, className, "");
     }
 
+    /** Its name without arguments or the number of an invocation. */
+    String method() {
+        return name.replaceFirst("(?s)\\s*[(\\[{].*", "");
+    }
+
     boolean isWholeClass() {
         return name.isEmpty();
     }

@@ -77,15 +77,11 @@ record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> b
                 builds,
                 builds.withTestsOf(recount.base().commit(), recount.now().commit()),
                 recount.now().agent());
-        Set<String> ported = new HashSet<>();
+        OldTests all = OldTests.all(tests.values());
+Set<String> ported = new HashSet<>();
         for (BuiltModule module : builds.build(mixed.commit())) {
-            if (tests.containsKey(module.name())) {
-                ported.addAll(tests.get(module.name())
-                        .port(
-                                module,
-                                comparison.edits(),
-                                comparison.now().suites().get(module.name())));
-            }
+            ported.addAll(tests.getOrDefault(module.name(), all)
+                    .port(module, tests.containsKey(module.name()), comparison.before(), comparison.edits(), comparison.now()));
         }
         Map<String, SuiteCost> suites = mixed.recount(
                 tests.keySet(),
@@ -110,7 +106,7 @@ record SameTestTrial(SuiteComparison comparison, Recount recount, List<String> b
             cases.add(new Recount.Case(each.module(), judge, trial, replaced.get(each.module())::containsKey));
         }
         Map<String, SameTestVerdict> verdicts = new HashMap<>();
-        new Recount(recount.base(), old.mixed(), recount.before(), recount.first(), recount.notes())
+        new Recount(recount.base(), old.mixed(), recount.before(), recount.first(), recount.edits(), recount.notes())
                 .settle(cases)
                 .forEach((module, trial) -> verdicts.put(module, new SameTestVerdict(trial, replaced.get(module))));
         return verdicts;

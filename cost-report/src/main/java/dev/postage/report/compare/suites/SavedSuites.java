@@ -1,5 +1,10 @@
 package dev.postage.report.compare.suites;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.code.TestCodeUse;
+
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.compare.builds.BuildResult;
@@ -30,8 +35,7 @@ public record SavedSuites(
         List<ReportedTest> ran,
         List<ReportedTest> skipped,
         List<ReportedTest> missing,
-        BuiltCode code,
-        SavedMethodCosts methodCosts,
+        BuiltCode code, TestCodeUse testCode, SavedMethodCosts methodCosts,
         List<String> notes) {
 
     /** Turns counts into baselines. */
@@ -54,7 +58,7 @@ public record SavedSuites(
                 counted.outcomes().ran().toList(),
                 List.copyOf(counted.outcomes().skipped()),
                 counted.missing(),
-                BuiltCode.of(counted.classes()),
+                BuiltCode.of(counted.classes()), TestCodeUse.of(counted.suites().values().stream().map(SuiteCost::code).toList()),
                 SavedMethodCosts.of(counted.suites()),
                 counted.build().adjustments().notes());
     }
@@ -67,7 +71,7 @@ public record SavedSuites(
                 all.computeIfAbsent(module, name -> SuiteBaseline.of(suite.withTests(List.of())));
             }
         });
-        return new SavedSuites(all, troubles, failing, unfinished, ran, skipped, missing, code, methodCosts, notes);
+        return new SavedSuites(all, troubles, failing, unfinished, ran, skipped, missing, code, testCode, methodCosts, notes);
     }
 
     /** Without the modules that another build has skipped. */
@@ -89,13 +93,19 @@ public record SavedSuites(
                 reached.apply(ran),
                 reached.apply(skipped),
                 reached.apply(missing),
-                new BuiltCode(built),
+                new BuiltCode(built), testCode,
                 methodCosts,
                 notes);
     }
 
-    /** Whether a test that failed or was skipped passes in another run, perhaps only because a database is up again. */
+    /**
+     * Whether another run got further with this commit's tests, perhaps only because of something outside the
+     * repository: a database that is up again, or a file that lists the tests to run.
+     */
     public boolean lacksTestsOf(TestOutcomes other) {
-        return Stream.concat(unfinished.stream(), skipped.stream()).anyMatch(other::passes);
+        Set<ReportedTest> known = Stream.concat(ran.stream(), skipped.stream()).collect(Collectors.toSet());
+        return Stream.concat(unfinished.stream(), skipped.stream()).anyMatch(other::passes)
+                || other.ran()
+                        .anyMatch(test -> !known.contains(test) && testCode.leftOut(test.className(), test.method()));
     }
 }

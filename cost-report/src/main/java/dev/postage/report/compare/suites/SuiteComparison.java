@@ -68,7 +68,7 @@ public record SuiteComparison(
                     suite.getValue().code().files().testsFrom(unchangedFiles));
             first.add(new Recount.Case(suite.getKey(), judge, judge.judge(new Rerun.NotTried()), row -> true));
         }
-        Recount recount = new Recount(earlier, later, before, now, findings.notes());
+        Recount recount = new Recount(earlier, later, before, now, edits, findings.notes());
         SameTestTrial trial = new SameTestTrial(this, recount, findings.background());
         Map<String, JudgedSuite> verdicts = settle(first, trial.run(first), recount, findings);
         MethodWorkload background = new BackgroundComparison(this, recount, trial).compare(first, verdicts);

@@ -1,5 +1,8 @@
 package dev.postage.report.cost.code;
 
+import java.util.function.Function;
+import java.util.Optional;
+
 import dev.postage.report.runs.MethodKey;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,39 +23,30 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Prepares the compiled tests of the base to run on today's main code. It removes the tests that today's build did not
- * run from their class files, since not every build tool can exclude one. It also links calls to the methods that were
- * renamed, or whose types were widened.
+ * Prepares the compiled tests of the base to run on today's main code. It links calls to the methods that were renamed,
+ * or whose types were widened, and leaves only the {@link AllowedTests}.
+ *
+ * @param executed the methods that today's tests ran. No other is called on a guess
+ * @param classPath reads a class of the module's test class path by its internal name
  */
-public final class TestPorter {
-    private static final Pattern TEST_ANNOTATION =
-            Pattern.compile(".*/(?!Before|After)\\w*(Test(Factory|Template)?|Theory|FeatureMetadata);"
-                    + "|.*/jqwik/api/(Property|Example);");
-
-    private final Edits edits;
-    private final Set<MethodKey> executed;
-    private final Map<String, ClassNode> classes = new TreeMap<>();
-
-    private TestPorter(Edits edits, Set<MethodKey> executed) {
-        this.edits = edits;
-        this.executed = executed;
-    }
-
+public record TestPorter(Edits edits, Set<MethodKey> executed, Function<String, Optional<byte[]>> classPath) {
     /**
-     * The new content of each class that needs any, by its binary name.
+     * The new content of each of a module's test classes that needs any, by its binary name.
      *
-     * @param executed the methods that today's tests ran. No other is called on a guess
-     * @param kept the base's tests that may run, as {@code package.Class.method}
-     * @param gone its other tests, as far as they are known
+     * @param tested false if the module's own tests do not run, although others may use its classes
      */
-    public static Map<String, byte[]> port(
-            List<CompiledClass> tests, Edits edits, Set<MethodKey> executed, Set<String> kept, Set<String> gone) {
-        TestPorter porter = new TestPorter(edits, executed);
-        tests.forEach(porter::link);
-        porter.removeTests(kept, gone);
+    public Map<String, byte[]> port(List<CompiledClass> tests, AllowedTests allowed, boolean tested) {
+        Map<String, ClassNode> classes = new TreeMap<>();
+        tests.forEach(type -> classes.put(type.name(), linked(type)));
+        TestHierarchy hierarchy = new TestHierarchy(classes.values(), classPath);
+        if (tested) {
+            allowed.enforce(classes.values(), hierarchy);
+        } else {
+            allowed.guard(classes.values(), hierarchy);
+        }
         Map<String, byte[]> ported = new HashMap<>();
         for (CompiledClass type : tests) {
-            byte[] bytes = bytesOf(porter.classes.get(type.name()));
+            byte[] bytes = bytesOf(classes.get(type.name()));
             if (!Arrays.equals(bytes, bytesOf(new ClassNames(Map.of()).parse(type, 0)))) {
                 ported.put(type.name(), bytes);
             }
@@ -66,7 +60,7 @@ public final class TestPorter {
         return writer.toByteArray();
     }
 
-    private void link(CompiledClass type) {
+    private ClassNode linked(CompiledClass type) {
         ClassNames oldNames = edits.renames().newNames().reversed();
         ClassNode node = edits.renames().newNames().parse(type, 0);
         for (MethodNode method : node.methods) {
@@ -78,7 +72,7 @@ public final class TestPorter {
                 }
             }
         }
-        classes.put(type.name(), node);
+        return node;
     }
 
     /** If the types do not fit after all, the JVM rejects the call, and the test has no result. */
@@ -101,69 +95,4 @@ public final class TestPorter {
         return method.descriptor().replaceAll("L[^;]+;", "L");
     }
 
-    private void removeTests(Set<String> kept, Set<String> gone) {
-        Set<MethodNode> needed = new HashSet<>();
-        Set<MethodNode> forbidden = new HashSet<>();
-        classes.forEach((name, type) -> {
-            Map<String, List<MethodNode>> methods = lineage(name)
-                    .flatMap(each -> each.methods.stream())
-                    .collect(Collectors.groupingBy(method -> name + "." + sourceName(method)));
-            List<String> lost =
-                    gone.stream().filter(test -> test.startsWith(name + ".")).toList();
-            String outer = SavedCode.topLevel(name);
-            boolean hasTests = !lost.isEmpty()
-                    || methods.values().stream().flatMap(List::stream).anyMatch(method -> isTest(name, method));
-            if (!methods.keySet().containsAll(lost)
-                    || (hasTests
-                            && kept.stream()
-                                    .noneMatch(test -> test.startsWith(outer + ".") || test.startsWith(outer + "$")))) {
-                // no framework runs an abstract class, not even the tests that it inherits
-                type.access = (type.access | Opcodes.ACC_ABSTRACT) & ~Opcodes.ACC_FINAL;
-            } else {
-                methods.keySet().stream().filter(kept::contains).forEach(test -> needed.addAll(methods.get(test)));
-                lost.forEach(test -> forbidden.addAll(methods.get(test)));
-            }
-        });
-        classes.forEach((name, type) -> type.methods.removeIf(
-                method -> forbidden.contains(method) || (isTest(name, method) && !needed.contains(method))));
     }
-
-    private Stream<ClassNode> lineage(String name) {
-        return Stream.ofNullable(classes.get(name.replace('/', '.')))
-                .flatMap(type -> Stream.concat(
-                        Stream.of(type),
-                        Stream.concat(Stream.ofNullable(type.superName), type.interfaces.stream())
-                                .flatMap(this::lineage)));
-    }
-
-    private boolean isTest(String className, MethodNode method) {
-        return annotations(method).anyMatch(each -> marksTest(each, new HashSet<>()))
-                || (method.name.startsWith("test")
-                        && method.desc.equals("()V")
-                        && (method.access & Opcodes.ACC_PUBLIC) != 0
-                        && lineage(className).anyMatch(type -> "junit/framework/TestCase".equals(type.superName)));
-    }
-
-    /** Follows the project's composed annotations, which may annotate each other. */
-    private boolean marksTest(AnnotationNode annotation, Set<String> seen) {
-        return TEST_ANNOTATION.matcher(annotation.desc).matches()
-                || (seen.add(annotation.desc)
-                        && lineage(annotation.desc.substring(1, annotation.desc.length() - 1))
-                                .flatMap(type -> Stream.ofNullable(type.visibleAnnotations))
-                                .flatMap(List::stream)
-                                .anyMatch(each -> marksTest(each, seen)));
-    }
-
-    /** Spock keeps the name of a feature in an annotation. */
-    private static String sourceName(MethodNode method) {
-        return annotations(method)
-                .filter(each -> each.desc.endsWith("/FeatureMetadata;"))
-                .map(each -> each.values.get(each.values.indexOf("name") + 1).toString())
-                .findFirst()
-                .orElse(method.name);
-    }
-
-    private static Stream<AnnotationNode> annotations(MethodNode method) {
-        return Stream.ofNullable(method.visibleAnnotations).flatMap(List::stream);
-    }
-}

@@ -1,5 +1,8 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.runs.Counts;
+
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
@@ -17,12 +20,16 @@ import java.util.stream.Collectors;
 
 /** A second run of some or all rows. A regression shows in every run, so a default limit must break in both. */
 public sealed interface Rerun {
-    /** A second run of today's code, which is compared with the same baseline. */
-    static Rerun of(SuiteCost now) {
-        return new OfSameCode(rowsOf(now), now.metrics());
+    /**
+     * A second run of today's code, which is compared with the same baseline.
+     *
+     * @param changes those since the baseline
+     */
+    static Rerun of(SuiteCost now, List<CodeChange> changes) {
+        return new OfSameCode(rowsOf(now), now, changes);
     }
 
-    /** Whether the row ran again, as often on both sides and without further exceptions. */
+    /** Whether the row did the same work again: as many runs, no further exceptions, and every changed method. */
     boolean covers(JudgedTest test);
 
     /** Whether a row that it {@link #covers} kept one of its limits. */
@@ -49,6 +56,21 @@ public sealed interface Rerun {
                 : Map.of();
     }
 
+    /**
+     * Whether a second run reached each changed method that a row ran in the first. Another row may have taken the
+     * method over, as when it fills a cache. If none has, the first run has left something that spares the work.
+     */
+    private static boolean reaches(List<CodeChange> changes, TestCost first, TestCost again, SuiteCost second) {
+        Map<MethodKey, Counts> skipped = SuiteCost.methodCosts(List.of(first));
+        skipped.keySet().removeAll(SuiteCost.methodCosts(List.of(again)).keySet());
+        return changes.stream()
+                .filter(change -> !change.ofTests())
+                .map(CodeChange::key)
+                .filter(skipped::containsKey)
+                .allMatch(method -> 2 * second.code().executed().getOrDefault(method, 0L)
+                        >= skipped.get(method).instructions());
+    }
+
     /** There has been no second run. */
     record NotTried() implements Rerun {
         @Override
@@ -63,14 +85,14 @@ public sealed interface Rerun {
     }
 
     /** Only today's code ran again. */
-    record OfSameCode(Map<MethodKey, TestCost> rows, List<MetricId> metrics) implements Rerun {
+    record OfSameCode(Map<MethodKey, TestCost> rows, SuiteCost run, List<CodeChange> changes) implements Rerun {
         @Override
         public boolean covers(JudgedTest test) {
             TestCost again = rows.get(test.cost().method());
             return again != null
                     && again.whole().isPresent() == test.cost().whole().isPresent()
                     && again.thrown() <= test.cost().thrown()
-                    && again.allRuns().runs() == test.cost().allRuns().runs();
+                    && again.allRuns().runs() == test.cost().allRuns().runs() && reaches(changes, test.cost(), again, run);
         }
 
         @Override
@@ -78,7 +100,7 @@ public sealed interface Rerun {
             Measure measure = check.limit().measure();
             JudgedTest again =
                     new JudgedTest(rows.get(test.cost().method()), test.firstBefore(), test.laterBefore(), List.of());
-            return metrics.contains(measure.id())
+            return run.metrics().contains(measure.id())
                     && check.allowed().orElseThrow().permits(again.mean(measure));
         }
     }
@@ -86,7 +108,7 @@ public sealed interface Rerun {
     /** Both commits ran again. A row that is not among the {@code rows} could not be counted. */
     record OfBothCommits(Map<MethodKey, JudgedTest> rows) implements Rerun {
         /** Keeps those of the suspects that did the same work on both sides. */
-        public static OfBothCommits of(List<JudgedTest> suspects, SuiteCost now, SavedSuite base) {
+        public static OfBothCommits of(List<JudgedTest> suspects, SuiteCost now, SavedSuite base, List<CodeChange> changes) {
             Map<MethodKey, TestCost> counted = rowsOf(now);
             Map<MethodKey, JudgedTest> rows = new HashMap<>();
             for (JudgedTest test : suspects) {
@@ -95,7 +117,7 @@ public sealed interface Rerun {
                         .filter(row -> row.row().isRequest()
                                 || row.isSetUp()
                                 || row.allRuns().runs() == test.cost().allRuns().runs())
-                        .map(row -> JudgedTest.unchecked(row, Optional.of(base)))
+                        .filter(row -> reaches(changes, test.cost(), row, now)).map(row -> JudgedTest.unchecked(row, Optional.of(base)))
                         .filter(row -> row.runsBefore() == row.cost().allRuns().runs())
                         .ifPresent(row -> rows.put(row.cost().method(), row));
             }

@@ -1,5 +1,7 @@
 package dev.postage.report.compare.cache;
 
+import dev.postage.report.cost.code.TestCodeUse;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.SavedSuite;
@@ -52,7 +54,7 @@ final class SuiteCacheIT {
             List.of(),
             List.of(SKIPPED),
             List.of(),
-            new BuiltCode(Map.of()),
+            new BuiltCode(Map.of()), new TestCodeUse(Map.of("TillTest", Set.of("adds")), Map.of("TillTest", Set.of("lists"), "DeskTest", Set.of("<init>"))),
             new SavedMethodCosts(List.of(), Map.of(), Map.of()),
             List.of("A note."));
 
@@ -93,8 +95,13 @@ final class SuiteCacheIT {
         cleanup.close();
     }
 
-    @Test
-    void findsTheSameFilesInAnotherCommitAndJob() throws Exception {
+    @ParameterizedTest
+@CsvSource({"TillTest, adds[2], true", "TillTest, isNew, true", "NewTest, adds, true", "TillTest, lists(int)[1], false", "DeskTest, inherited, false"})
+void neverTakesASubsetOfTheTestsForTheWhole(String className, String test, boolean reused) throws Exception {
+    assertThat(find(Set.of(new ReportedTest("", className, test))).isPresent()).isEqualTo(reused);
+}
+
+@Test void findsTheSameFilesInAnotherCommitAndJob() throws Exception {
         variables.putAll(Map.of(
                 "GITHUB_SHA",
                 "1",

@@ -29,7 +29,7 @@ final class OldTestsTest {
         BuiltModule module = now.build().modules().get(0);
         Path feature = Files.createFile(module.testClasses().get(0).resolve("checkout.feature"));
 
-        tests.port(module, before.code().editsIn(now.classes()), now.suites().get(""));
+        tests.port(module, true, before, before.code().editsIn(now.classes()), now);
 
         assertThat(tests.kept()).containsExactly("A.runs");
         assertThat(Files.exists(feature)).isEqualTo(stillRuns);

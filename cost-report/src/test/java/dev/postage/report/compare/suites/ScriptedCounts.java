@@ -1,5 +1,7 @@
 package dev.postage.report.compare.suites;
 
+import java.util.stream.Stream;
+
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
@@ -50,7 +52,7 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
                 counted.stream().anyMatch(test -> test.is("whole")) ? Optional.empty() : Optional.of(production));
         List<MethodName> methods = new ArrayList<>();
         List<ThreadCounts> threads = outside.isPresent()
-                ? List.of(thread("main", totals(code), methods), thread("consumer", background(production), methods))
+                ? List.of(thread("main", totals(code, production), methods), thread("consumer", background(production), methods))
                 : List.of();
         Path counts = Files.createTempDirectory(folder, "counts");
         CountsWriter.write(
@@ -98,9 +100,9 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
                         .toList());
     }
 
-    private Map<MethodName, Long> totals(CodeCounts code) {
+    private Map<MethodName, Long> totals(CodeCounts code, ProductionCounts production) {
         Map<MethodName, Long> totals = new LinkedHashMap<>();
-        code.points().stream().flatMap(point -> point.uses().stream()).forEach(use -> {
+        Stream.concat(code.points().stream(), production.setUps().stream().map(ProductionCounts.SetUp::details)).flatMap(point -> point.uses().stream()).forEach(use -> {
             if (code.units().get(use.unit()) instanceof CodeCounts.Method method) {
                 totals.merge(method.name(), use.instructions(), Long::sum);
             }

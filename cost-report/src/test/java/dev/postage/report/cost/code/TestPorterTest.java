@@ -1,5 +1,7 @@
 package dev.postage.report.cost.code;
 
+import java.util.Optional;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.compare.tools.FileTree;
@@ -25,37 +27,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 final class TestPorterTest {
     private static final String MAIN =
             "class Till { static int add(String item) { return item.length(); } static void open() {} }";
-    private static final String TESTS = """
-    import org.junit.jupiter.api.*;
-    abstract class Shared { @Test void inherited() {} @BeforeEach void setUp() {} }
-    class A extends Shared { @Test void adds() { Till.add("tea"); } @Manual void empties() {} }
-    class B extends Shared {}
-            @Test @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME) @interface Manual {}
-    """;
+    private static final String TESTS = "class A { @org.junit.jupiter.api.Test void adds() { Till.add(\"tea\"); } void idle() {} }";
 
-    @TempDir
+@TempDir
     private Path folder;
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-        nothing is gone          | A.adds A.empties A.inherited B.inherited | ''          | ''
-        a test is gone           | A.adds A.inherited B.inherited           | A.empties   | A: adds
-        a test has never run     | A.adds A.inherited B.inherited           | ''          | A: adds
-        a subclass is gone       | A.adds A.empties A.inherited             | B.inherited | abstract B:
-        a subclass has never run | A.adds A.empties A.inherited             | ''          | abstract B:
-        an inherited one is gone | A.adds A.empties B.inherited             | A.inherited | abstract Shared: setUp
-        one from a jar is gone   | A.adds A.empties A.inherited B.inherited | B.ofKit     | abstract B:
-        """)
-    void leavesOnlyTheTestsThatRanToday(String story, String kept, String gone, String edited) throws IOException {
-        Stream<String> classes = port(MAIN, kept, gone)
-                .map(type -> ((type.access & Opcodes.ACC_ABSTRACT) == 0 ? "" : "abstract ") + type.name + ":"
-                        + type.methods.stream()
-                                .skip(1)
-                                .map(method -> " " + method.name)
-                                .collect(Collectors.joining()));
-
-        assertThat(classes.collect(Collectors.joining(", "))).as(story).isEqualTo(edited);
-    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -68,8 +43,8 @@ final class TestPorterTest {
         void open..     | void add(Object item)                                         | Till.add(Ljava/lang/String;)I
         """)
     void linksACallOnlyToWhatItsMethodHasBecome(String pattern, String replacement, String callee) throws IOException {
-        assertThat(port(MAIN.replaceFirst(pattern, replacement), "A.adds", "")
-                        .flatMap(type -> type.methods.stream())
+        assertThat(port(MAIN.replaceFirst(pattern, replacement))
+                        .flatMap(type -> type.methods.stream()).filter(method -> method.name.equals("adds"))
                         .flatMap(method -> Stream.of(method.instructions.toArray()))
                         .filter(each -> each.getOpcode() == Opcodes.INVOKESTATIC)
                         .map(MethodInsnNode.class::cast)
@@ -97,16 +72,12 @@ final class TestPorterTest {
                 .containsExactly("Calls");
     }
 
-    private Stream<ClassNode> port(String main, String kept, String gone) throws IOException {
+    private Stream<ClassNode> port(String main) throws IOException {
         BuiltCode before = BuiltCode.of(Map.of("", compile("base", Map.of("Main", MAIN))));
         Edits edits = before.editsIn(Map.of("", compile("now", Map.of("Main", main))));
-        return TestPorter.port(
-                        compile("tests", Map.of("Tests", TESTS)),
-                        edits,
-                        edits.methods().keySet(),
-                        Set.of(kept.split(" ", 0)),
-                        Set.of(gone))
-                .values()
+        TestCodeUse base = new TestCodeUse(Map.of("A", Set.of("<init>", "adds")), Map.of());
+return new TestPorter(edits, edits.methods().keySet(), name -> Optional.empty())
+  .port(compile("tests", Map.of("Tests", TESTS)), new AllowedTests(base, Set.of("A.adds"), Set.of()), true).values()
                 .stream()
                 .map(bytes -> CompiledClass.of(bytes, true).orElseThrow().parse());
     }

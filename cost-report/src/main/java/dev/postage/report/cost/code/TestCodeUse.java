@@ -1,0 +1,55 @@
+package dev.postage.report.cost.code;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Which of its test code a build has used. Classes go by their binary names, and methods by their names alone.
+ *
+ * @param executed the methods that ran, for each test class that was loaded
+ * @param idle the other methods, for each test class that was compiled
+ */
+public record TestCodeUse(Map<String, Set<String>> executed, Map<String, Set<String>> idle) {
+    /** Adds up the modules of a build, whose tests may use each other's classes. */
+    public static TestCodeUse of(Collection<ProjectCode> modules) {
+        Map<String, Set<String>> executed = new TreeMap<>();
+        Map<String, Set<String>> idle = new TreeMap<>();
+        modules.stream()
+                .flatMap(code -> code.files().loaded().stream())
+                .filter(CompiledClass::ofTests)
+                .forEach(type -> executed.put(type.name(), new TreeSet<>()));
+        modules.stream()
+                .flatMap(code -> code.executed().keySet().stream())
+                .filter(method -> executed.containsKey(method.className()))
+                .forEach(method -> executed.get(method.className()).add(method.name()));
+        modules.stream()
+                .flatMap(code -> code.files().built().stream())
+                .filter(CompiledClass::ofTests)
+                .flatMap(type -> type.methods().stream().map(MethodCode::key))
+                .filter(method ->
+                        !executed.getOrDefault(method.className(), Set.of()).contains(method.name()))
+                .forEach(method -> idle.computeIfAbsent(method.className(), any -> new TreeSet<>())
+                        .add(method.name()));
+        return new TestCodeUse(executed, idle);
+    }
+
+    /** Whether the build compiled a test, but ran neither that method nor, if it is inherited, any of its class. */
+    public boolean leftOut(String className, String method) {
+        return idle.containsKey(className) && (idle.get(className).contains(method) || !ran(className));
+    }
+
+    boolean loaded(String className) {
+        return executed.containsKey(className);
+    }
+
+    boolean ran(String className) {
+        return !executed.getOrDefault(className, Set.of()).isEmpty();
+    }
+
+    boolean ran(String className, String method) {
+        return executed.getOrDefault(className, Set.of()).contains(method);
+    }
+}
