@@ -1,5 +1,8 @@
 package dev.postage.report;
 
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.verdict.Rule;
+
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
@@ -78,7 +81,13 @@ final class LayersTest {
     }
 
     @Test
-    void onlyTheCommandLineUsesPicocliOrExits() {
+void theRetiredRulesShareOnlyFactsWithTodays() {
+    noClasses().that().resideInAnyPackage(packages("verdict.legacy", "verdict.change")).should()
+        .dependOnClassesThat(resideInAnyPackage(packages("verdict.cause", "verdict.account", "verdict.suite")).or(equivalentTo(NoiseThresholds.class)).or(equivalentTo(Rule.class)))
+        .check(MAIN);
+}
+
+@Test void onlyTheCommandLineUsesPicocliOrExits() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(packages("cli", "cli.help", "cli.options"))

@@ -1,5 +1,7 @@
 package dev.postage.report.document;
 
+import dev.postage.report.verdict.account.MethodEvidence;
+
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
@@ -51,14 +53,14 @@ public record Account(ReportDocument report) {
     public ReportDocument settled(boolean allChanges) {
         boolean otherLibraries =
                 report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent();
-        ExitPolicy policy = new ExitPolicy(allChanges, !uncheckedModules().isEmpty(), missingTests(), otherLibraries);
-        boolean missedChanges = !uncheckedMethods().isEmpty();
-        Optional<ExitCode> code = policy.overrule(report.outcome(), checkedNothing(), missedChanges);
-        List<TestSuite> suites = report.suites().stream()
+        ExitPolicy policy = new ExitPolicy(allChanges, !uncheckedModules().isEmpty(), missingTests(), otherLibraries, checkedNothing(), uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()));
+List<String> rules = policy.overruling(report.outcome());
+Optional<ExitCode> code = rules.isEmpty() ? Optional.empty() : Optional.of(ExitCode.NOT_COMPARABLE);
+List<TestSuite> suites = report.suites().stream()
                 .map(suite -> suite.with(
                         suite.label(),
                         code.map(ExitCode::code).orElse(suite.exitCode()),
-                        suite.account().map(own -> own.requiring(policy.requiresAllChanges() && code.isPresent()))))
+                        suite.account().map(own -> own.requiring(policy.requiresAllChanges() && code.isPresent(), rules))))
                 .toList();
         return report.with(code.map(ExitCode::code).orElse(report.exitCode()), suites);
     }
@@ -131,11 +133,8 @@ public record Account(ReportDocument report) {
         return withoutRepeats(methods(method -> true));
     }
 
-    /**
-     * The changed methods that have no compared cost, and that no checked row of a suite ran. Cost tests and most
-     * benchmarks give no costs of methods, so those that they list or blame count as checked too.
-     */
-    public List<ChangedCode> uncheckedMethods() {
+    /** The changed methods that no {@link MethodEvidence} checks. */
+public List<ChangedCode> uncheckedMethods() {
         return withoutRepeats(uncheckedCode());
     }
 
@@ -146,8 +145,7 @@ public record Account(ReportDocument report) {
                         ownCosts(method).anyMatch(cost -> cost.uncompared().isPresent()))
                 .map(method -> method.code().key())
                 .collect(Collectors.toSet());
-        Set<ChangedCode> checked = Set.copyOf(methods(
-                method -> method.checked() && !partial.contains(method.code().key())));
+        Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
         Set<MethodKey> inScenarios = report.measured().stream()
                 .filter(measured -> measured.before().isPresent() && of(measured) != Result.NOT_CHECKED)
                 .map(Measured::causes)
@@ -174,14 +172,11 @@ public record Account(ReportDocument report) {
                                         && partial.contains(cause.code().key()))
                                 .map(cause -> cause.code().key().qualifiedName()))
                 .collect(Collectors.toSet());
-        return methods(method -> !checked.contains(method.code())
-                && !compared.contains(method.code().key())
-                && !inScenarios.contains(method.code().key())
-                && !blamed.contains(method.code().key().className() + "#"
-                        + method.code().key().name()));
-    }
+        MethodEvidence evidence = new MethodEvidence(compared, partial, inScenarios, blamed);
+return methods(method -> !evidence.checks(method.code().key(), checked.contains(method.code())));
+}
 
-    /**
+/**
      * The {@link #uncheckedMethods} that a reader must hear about. A new method has no earlier cost, so it is enough
      * that it was measured, unless the exit code says otherwise.
      */

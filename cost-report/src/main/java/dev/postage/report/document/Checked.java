@@ -1,5 +1,8 @@
 package dev.postage.report.document;
 
+import java.util.stream.Stream;
+import dev.postage.report.verdict.SuiteGapRules;
+
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
@@ -33,6 +36,7 @@ import java.util.function.UnaryOperator;
  * @param acceptances the causes of its growth, in a comparison of commits
  * @param uncheckedModules the modules of that comparison whose tests were not all counted on both sides
  * @param missingTests the tests of this suite that were not
+ * @param gapRules the names of the rules that keep it from passing although it breaks no limit
  */
 public record Checked(
         boolean conclusive,
@@ -44,7 +48,7 @@ public record Checked(
         Optional<Boolean> incomplete,
         @OmittedIfEmpty List<Acceptance> acceptances,
         @OmittedIfEmpty List<String> uncheckedModules,
-        Optional<MissingTests> missingTests) {
+        Optional<MissingTests> missingTests, @OmittedIfEmpty List<String> gapRules) {
     /** The default for JSON without an account. */
     static final Checked UNKNOWN = new Checked(
             true,
@@ -55,10 +59,9 @@ public record Checked(
             false,
             Optional.empty(),
             List.of(),
-            List.of(),
-            Optional.empty());
+            List.of(), Optional.empty(), List.of());
 
-    /** A row that was not checked. */
+/** A row that was not checked. */
     public record Row(String name, String descriptor, Unchecked reason, Optional<Growth> growth) {}
 
     /** The {@link EditedGrowth} of a row, with its mean per run in the metric of the worst limit. */
@@ -86,8 +89,8 @@ public record Checked(
         SuiteAccount account = judged.account();
         Set<MethodKey> ran = account.changed().isEmpty() ? Set.of() : account.checkedCode(judged.tests());
         Set<MethodKey> measured = account.changed().isEmpty() ? Set.of() : account.measuredCode(judged);
-        return new Checked(
-                account.isConclusive(judged.tests()),
+        List<String> gaps = SuiteGapRules.applyingTo(judged, /* saving= */ false);
+return new Checked( account.isConclusive(judged.tests()),
                 judged.reported()
                         .filter(row ->
                                 account.unchecked().containsKey(row.cost().method()))
@@ -103,10 +106,7 @@ public record Checked(
                         .toList(),
                 account.outside(),
                 false,
-                Optional.of(true).filter(any -> judged.exitCodeWithinLimits(false) != ExitCode.WITHIN_LIMITS),
-                List.of(),
-                List.of(),
-                Optional.empty());
+                gaps.isEmpty() ? Optional.empty() : Optional.of(true), List.of(), List.of(), Optional.empty(), gaps);
     }
 
     private static Method method(CodeChange change, Set<MethodKey> ran, Set<MethodKey> measured) {
@@ -115,18 +115,14 @@ public record Checked(
         return new Method(ChangedCode.of(change), checked, onlyMeasured ? Optional.of(true) : Optional.empty());
     }
 
-    Checked requiring(boolean allChanges) {
+    Checked requiring(boolean allChanges, List<String> rules) {
         return new Checked(
                 conclusive,
                 notChecked,
                 absent,
                 changedMethods,
                 outside,
-                allChanges,
-                incomplete,
-                acceptances,
-                uncheckedModules,
-                missingTests);
+                allChanges, incomplete, acceptances, uncheckedModules, missingTests, Stream.concat(gapRules.stream(), rules.stream()).distinct().toList() );
     }
 
     Checked with(List<LargeGrowth> growth, List<Acceptance> causes) {
@@ -139,8 +135,7 @@ public record Checked(
                 required,
                 incomplete,
                 causes,
-                uncheckedModules,
-                missingTests);
+                uncheckedModules, missingTests, gapRules);
     }
 
     Checked lacking(List<String> modules, Optional<MissingTests> tests) {
@@ -153,8 +148,7 @@ public record Checked(
                 required,
                 incomplete,
                 acceptances,
-                modules,
-                tests);
+                modules, tests, gapRules);
     }
 
     /** Moves the changed methods that are kept. A lambda keeps its line, which tells it from the others. */
@@ -183,7 +177,6 @@ public record Checked(
                 required,
                 incomplete,
                 acceptances,
-                uncheckedModules,
-                missingTests);
+                uncheckedModules, missingTests, gapRules);
     }
 }

@@ -100,6 +100,7 @@ public record TestSuite(
      * @param handsOver present and true if it is a test whose cost includes work on other threads
      * @param setUp present and true if it is a set-up method, which is only listed if it has grown
      * @param contributors the changes that visibly add to its growth, if it ran several
+     * @param rule the name of the rule that has decided about it; empty without a baseline of version 8 or later
      * @param causeOnlyCalls only in the JSON of earlier releases, whose cause could have all its growth from a
      *     contributor
      */
@@ -119,8 +120,7 @@ public record TestSuite(
             Optional<Boolean> continued,
             Optional<Boolean> handsOver,
             Optional<Boolean> setUp,
-            @OmittedIfEmpty List<ChangedCode> contributors,
-            Optional<Boolean> causeOnlyCalls) {
+            @OmittedIfEmpty List<ChangedCode> contributors, Optional<String> rule, Optional<Boolean> causeOnlyCalls) {
 
         /** What it stands for. */
         public RowKind kind() {

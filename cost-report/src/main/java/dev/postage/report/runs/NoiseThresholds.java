@@ -138,23 +138,6 @@ public final class NoiseThresholds {
     /** A test can inherit work from several others, so it must grow by this many times the largest saving. */
     public static final int INHERITED_WORK_FACTOR = 4;
 
-    /** Work rarely costs exactly the same in another test, so amounts within this factor may be the same work. */
-    public static final int SIMILAR_WORK_FACTOR = 2;
-
-    /** Growth by this multiple is not excused by an edit of the test, nor by a saving of another size elsewhere. */
-    public static final int HUGE_GROWTH_FACTOR = 100;
-
-    // Requests in test suites
-
-    /** With fewer later requests than this, even the cheapest one may still have been filling caches. */
-    public static final int MIN_WARM_REQUESTS = 3;
-
-    /** What a rare event on a connection may add to one request. Observed: ten messages with one SQL statement each cost up to 30,000 instructions, 40 objects and 1,900 bytes more in one JVM than in another. */
-    public static final Counts CONNECTION_EVENT = new Counts(60_000, 100, 5_000);
-
-    /** How far timing may move even the cheapest request that uses a socket. Observed: 600 instructions. */
-    public static final Counts SOCKET_JITTER = new Counts(2_000, 0, 0);
-
     // Baselines from another platform
 
     /** How much an update or another vendor's JDK may add to the cost of unchanged code. */

@@ -163,33 +163,7 @@ public record JudgedSuite(
     }
 
     /** The same if no limit were broken. */
-    public ExitCode exitCodeWithinLimits(boolean saving) {
-        List<LimitCheck> checks =
-                tests.stream().flatMap(test -> test.checks().stream()).toList();
-        boolean incomplete = cost.isComplete()
-                ? !cost.failedClasses().isEmpty() && tests.stream().anyMatch(this::limitsOneTimeWork)
-                : saving || !checks.isEmpty();
-        boolean nothingCompared = baseline.isPresent()
-                && checks.stream().allMatch(check -> check.before().isEmpty());
-        boolean unclear = platform.filter(effect -> !effect.unclear().isEmpty()).isPresent();
-        boolean unsettled = tests.stream().anyMatch(JudgedTest::isUnsettled);
-        return incomplete
-                        || unsettled
-                        || unclear
-                        || nothingCompared
-                        || !missingInBaseline().isEmpty()
-                        || !unmeasured.isEmpty()
-                ? ExitCode.NOT_COMPARABLE
-                : ExitCode.WITHIN_LIMITS;
-    }
-
-    private boolean limitsOneTimeWork(JudgedTest test) {
-        // a fixed limit skips the first request, and later ones would have reported such code
-        boolean steady =
-                test.cost().row().isRequest() && cost.failedClasses().stream().allMatch(UncountedRuns::isTraced);
-        return test.checks().stream()
-                .anyMatch(check -> (!check.limit().needsBaseline() && !steady)
-                        || check.limit().measure().phase() == Phase.COLD
-                        || (check.before().isPresent() && !test.comparesOwnCost()));
-    }
+public ExitCode exitCodeWithinLimits(boolean saving) {
+    return SuiteGapRules.applyingTo(this, saving).isEmpty() ? ExitCode.WITHIN_LIMITS : ExitCode.NOT_COMPARABLE;
+}
 }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param edited whether it ran test code or read test data that has changed since the baseline, even if it did not grow
  * @param contributors the changes that visibly add to its growth, if it ran several
  * @param editedGrowth present if it has grown by enough to fail, but may do other work than at the base
+ * @param rule the name of the {@link Rule} that has decided about it; empty before that, and for older baselines
  */
 public record JudgedTest(
         TestCost cost,
@@ -35,7 +36,7 @@ public record JudgedTest(
         List<LimitCheck> checks,
         boolean edited,
         List<CodeChange> contributors,
-        Optional<EditedGrowth> editedGrowth) {
+        Optional<EditedGrowth> editedGrowth, Optional<String> rule) {
 
     /** A test that is not known to have been edited. */
     public JudgedTest(
@@ -43,7 +44,7 @@ public record JudgedTest(
             Optional<SavedSuite.Entry> firstBefore,
             Optional<SavedSuite.Entry> laterBefore,
             List<LimitCheck> checks) {
-        this(cost, firstBefore, laterBefore, checks, false, List.of(), Optional.empty());
+        this(cost, firstBefore, laterBefore, checks, false, List.of(), Optional.empty(), Optional.empty());
     }
 
     /** Looks the test up in the baseline, without checking anything yet. */
@@ -189,21 +190,26 @@ public record JudgedTest(
 
     /** The same test, marked as edited. */
     public JudgedTest asEdited() {
-        return new JudgedTest(cost, firstBefore, laterBefore, checks, true, contributors, editedGrowth);
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, true, contributors, editedGrowth, rule);
     }
 
-    /** The same test with these contributors. */
+    /** The same test with this {@link #rule}. */
+public JudgedTest decidedBy(String name) {
+return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, contributors, editedGrowth, Optional.of(name));
+}
+
+/** The same test with these contributors. */
     public JudgedTest grownBy(List<CodeChange> changes) {
-        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes, editedGrowth);
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes, editedGrowth, rule);
     }
 
     /** The same test with this {@link #editedGrowth}. */
     public JudgedTest with(EditedGrowth growth) {
-        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, contributors, Optional.of(growth));
+        return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, contributors, Optional.of(growth), rule);
     }
 
     public JudgedTest with(List<LimitCheck> others) {
-        return new JudgedTest(cost, firstBefore, laterBefore, others, edited, contributors, editedGrowth);
+        return new JudgedTest(cost, firstBefore, laterBefore, others, edited, contributors, editedGrowth, rule);
     }
 
     /** The metrics whose growth is limited but which the test's entry in the baseline did not measure. */

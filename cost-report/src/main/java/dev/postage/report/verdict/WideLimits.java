@@ -27,7 +27,36 @@ public final class WideLimits {
     /** Processed bytes must add this share of a row's instructions. Notices on instructions begin there too. */
     private static final int PROCESSED_PERCENT = 5;
 
-    private WideLimits() {}
+    /** The least growth in objects that gets a notice. */
+private static final int NOTABLE_PERCENT = 1;
+
+/** The same if it is less than one object in each run. */
+private static final int NOTABLE_FRACTION_PERCENT = 5;
+
+public static final Rule<RowLimit> ANY_RUN = new Rule<>("any run",
+"One more SQL statement, commit, HTTP call or file sync breaks its limit even if only the first run or a" + " few later ones make it.",
+it -> !inAllRuns(it.row(), it.check()).equals(it.check()));
+
+public static final Rule<RowLimit> ADDED_STEPS = new Rule<>("added steps",
+"Small steps break a limit once they add up with those that were saved since the last large one.",
+it -> sinceAccepted(it.row(), it.check()).breaksDefault());
+
+public static final Rule<RowLimit> MEMORY_FOR_SPEED = new Rule<>("memory for speed",
+"Without `--strict`, more objects and bytes are waived if the row saves an instruction for each added byte.",
+it -> buysSpeed(it.row(), it.check()));
+
+public static final Rule<RowLimit> FEW_BYTES = new Rule<>("few processed bytes",
+"`bytes.processed` may grow by one for each saved instruction, plus " + PROCESSED_PERCENT + " % of the instructions that remain.",
+it -> isOutweighed(it.row(), it.check()));
+
+public static final Rule<RowLimit> FEW_OBJECTS = new Rule<>("few objects",
+"Without `--strict`, more objects get a notice only from " + NOTABLE_PERCENT + " %, or from " + NOTABLE_FRACTION_PERCENT + " % if that is less than one object for each run.",
+it -> isTrifle(it.check()));
+
+/** One limit of a row. */
+public record RowLimit(JudgedTest row, LimitCheck check) {}
+
+private WideLimits() {}
 
     /**
      * Checks a row against the wide limits. The user's limits stay, and override them.
@@ -46,23 +75,26 @@ public final class WideLimits {
         List<Limit> given = checks.stream().map(LimitCheck::limit).toList();
         AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(strict.cost(), metrics)), given).stream()
                 .filter(limit -> !includesClassLoading(strict, limit.measure()))
-                .map(limit -> sinceAccepted(strict, strict.check(limit)))
-                .map(check -> format.judgedByMethods() ? ofAllRuns(strict, check) : check)
+                .map(strict::check)
+.map(check -> applies(ADDED_STEPS, strict, check) ? sinceAccepted(strict, check) : check)
+.map(check -> format.judgedByMethods() && applies(ANY_RUN, strict, check) ? inAllRuns(strict, check) : check)
                 // most rows have no I/O at all
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0
                                 || check.limit().measure().id() instanceof Metric))
-                .map(check -> buysSpeed(strict, check) ? Waiver.BUYS_SPEED.applyTo(check) : check)
-                .map(check -> isOutweighed(strict, check) ? Waiver.OUTWEIGHED.applyTo(check) : check)
+                .map(check -> applies(MEMORY_FOR_SPEED, strict, check) ? Waiver.BUYS_SPEED.applyTo(check) : check)
+                .map(check -> applies(FEW_BYTES, strict, check) ? Waiver.OUTWEIGHED.applyTo(check) : check)
                 .forEach(checks::add);
         return strict.with(List.copyOf(checks));
     }
 
-    /**
-     * One more query counts even if the mean of the later runs hides it, because it is in the first run or in a few
+    private static boolean applies(Rule<RowLimit> rule, JudgedTest row, LimitCheck check) { return rule.appliesTo(new RowLimit(row, check)); }
+
+/**
+ * One more query counts even if the mean of the later runs hides it, because it is in the first run or in a few
      * among many. Returns the check that shows it, or else the given one.
      */
-    private static LimitCheck ofAllRuns(JudgedTest row, LimitCheck check) {
+    private static LimitCheck inAllRuns(JudgedTest row, LimitCheck check) {
         MetricId metric = check.limit().measure().id();
         if (check.outcome() != LimitCheck.Outcome.HELD
                 || !SuiteLimits.isOperation(metric)
@@ -115,8 +147,18 @@ public final class WideLimits {
 
     /** Waives the row's strict limits on allocation if it trades memory for speed, so that a gain gets no notice. */
     public static JudgedTest waiveTrade(JudgedTest row) {
-        return row.waivedIf(check -> buysSpeed(row, check), Waiver.BUYS_SPEED);
-    }
+        return row.waivedIf(check -> applies(MEMORY_FOR_SPEED, row, check), Waiver.BUYS_SPEED); }
+
+/** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */
+public static JudgedTest withoutTrifles(JudgedTest row) {
+    return row.with(row.checks().stream().filter(check -> !applies(FEW_OBJECTS, row, check)).toList());
+}
+
+private static boolean isTrifle(LimitCheck check) {
+    if (!check.breaksDefault() || check.limit().measure().id() != Metric.BLOCKS) { return false; }
+    double percent = 100 * (Severity.factor(check.actual(), check.before()).doubleValue() - 1);
+    return percent < (Severity.added(check).doubleValue() < 1 ? NOTABLE_FRACTION_PERCENT : NOTABLE_PERCENT);
+}
 
     /** A cache or an index is no regression if it saves an instruction for each byte that it adds. */
     private static boolean buysSpeed(JudgedTest test, LimitCheck check) {
@@ -154,8 +196,7 @@ public final class WideLimits {
                         wide.checks().stream().filter(LimitCheck::isDefault),
                         strict.checks().stream().filter(check -> check.waiver().isPresent()))
                 .forEach(check -> defaults.put(check.limit().measure(), check));
-        return wide.with(
-                Stream.concat(wide.checks().stream().filter(check -> !check.isDefault()), defaults.values().stream())
+        return wide.rule().or(strict::rule).map(wide::decidedBy).orElse(wide).with( Stream.concat(wide.checks().stream().filter(check -> !check.isDefault()), defaults.values().stream())
                         .toList());
     }
 }

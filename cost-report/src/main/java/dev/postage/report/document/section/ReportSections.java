@@ -104,7 +104,8 @@ public final class ReportSections {
                         new SuiteSections(suite, report.upgrade().isPresent()).sections(costs, verbosity, withRest)));
         sections.add(AccountNotes.details(
                 report, verbosity.allTests() || verbosity.verbose() ? Prominence.FINDING : Prominence.BREAKDOWN));
-        sections.addAll(StatementChanges.sections(report));
+        sections.add(RuleSection.of(report, verbosity));
+sections.addAll(StatementChanges.sections(report));
         sections.add(UpgradeSections.background(report));
         sections.addAll(AcceptSections.of(report));
         if (passed && !tested.isEmpty()) {

@@ -1,5 +1,9 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.report.verdict.cause.CostPerCall;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.verdict.Rule;
+
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.methods.MethodCost;
@@ -21,7 +25,14 @@ public final class BackgroundRule {
 
     private static final long MIN_ADDED_IN_ALL = 1_000_000;
 
-    private BackgroundRule() {}
+    public static final Rule<Doubled> RULE = new Rule<>("background method",
+"A doubled method on background threads fails if that repeats over at least " + MIN_CALLS + " calls, and adds a query, " + MIN_ADDED + " instructions for each call, or " + MIN_ADDED_IN_ALL + " in all (" + MIN_ADDED_IN_LOOP + " in a polling loop).",
+it -> Math.min(it.before().calls(), it.after().calls()) >= MIN_CALLS && (it.strict() || !(it.metric() instanceof Metric) || isLarge(it.before(), it.after())));
+
+/** A method that has doubled in a metric. */
+public record Doubled(MethodCost before, MethodCost after, MetricId metric, boolean strict) {}
+
+private BackgroundRule() {}
 
     /**
      * The methods that fail if their growth repeats.
@@ -31,14 +42,7 @@ public final class BackgroundRule {
     public static Set<MethodKey> suspects(MethodWorkload work, boolean strict) {
         DoublingRule rule = new DoublingRule(work);
         return work.after().keySet().stream()
-                .filter(method ->
-                        Math.min(work.before(method).calls(), work.after(method).calls()) >= MIN_CALLS)
-                .filter(method -> rule.doubled(method)
-                        .filter(metric -> strict
-                                || !(metric instanceof Metric)
-                                || isLarge(work.before(method), work.after(method)))
-                        .isPresent())
-                .collect(Collectors.toSet());
+                .filter(method -> rule.doubled(method).stream().map(metric -> new Doubled(work.before(method), work.after(method), metric, strict)).anyMatch(RULE::appliesTo)).collect(Collectors.toSet());
     }
 
     private static boolean isLarge(MethodCost before, MethodCost after) {
@@ -49,6 +53,7 @@ public final class BackgroundRule {
     }
 
     private static long perCall(MethodCost cost) {
-        return (cost.total().instructions() - cost.total().extra(InclusiveCost.INCIDENTAL)) / cost.calls();
+        long judged = cost.total().instructions() - cost.total().extra(InclusiveCost.INCIDENTAL);
+return new CostPerCall((double) judged, (double) cost.calls()).mean();
     }
 }

@@ -1,5 +1,9 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.report.verdict.cause.CostPerCall;
+import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.cause.Shares;
+
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
@@ -19,7 +23,19 @@ public final class DoublingRule {
 
     public static final long MIN_OBJECTS = 4;
 
-    private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow();
+    private static final int FACTOR = 2;
+
+/** A method whose price moves by less is merely called more often. */
+private static final double SAME_PRICE = 0.1;
+
+public static final Rule<Growth> RULE = new Rule<>("doubled method",
+"A changed method gets a notice, and fails with `--strict`, if it costs " + FACTOR + " times as much, by at least " + MIN_INSTRUCTIONS + " instructions, " + MIN_OBJECTS + " objects or one query for each call.",
+it -> !it.rule().tookOverWork(it.method(), it.metric()) && !it.rule().isDueToCallee(it.method(), it.metric()));
+
+/** A method whose cost has doubled in a metric, which another changed method may explain. */
+public record Growth(DoublingRule rule, MethodKey method, MetricId metric) {}
+
+private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow();
 
     private final MethodWorkload work;
 
@@ -54,7 +70,7 @@ public final class DoublingRule {
 
     /** The metric in which a method has doubled; empty if it has not, or if another changed method explains that. */
     public Optional<MetricId> doubled(MethodKey method) {
-        return metricOf(method).filter(metric -> !tookOverWork(method, metric) && !isDueToCallee(method, metric));
+        return metricOf(method).filter(metric -> RULE.appliesTo(new Growth(this, method, metric)));
     }
 
     /** Whether a method has doubled only by taking over work from the changed methods that call it. */
@@ -76,10 +92,10 @@ public final class DoublingRule {
         MethodCost after = work.after(method);
         long old = metric.of(before.total());
         long now = metric.of(after.total());
-        double atOldPrice = (double) old / before.calls() * after.calls();
-        boolean otherPrice = work.isBackground() ? now >= 2 * atOldPrice : Math.abs(now - atOldPrice) > atOldPrice / 10;
-        return before.calls() > 0 && now - old >= Math.max(old, floor * before.calls()) && otherPrice
-                ? Optional.of(metric)
+        CostPerCall earlier = new CostPerCall((double) old, (double) before.calls());
+CostPerCall later = new CostPerCall((double) now, (double) after.calls());
+boolean otherPrice = work.isBackground() ? !earlier.exceeds(later, 1.0 / FACTOR) : later.exceeds(earlier, 1 + SAME_PRICE) || earlier.exceeds(later, 1 / (1 - SAME_PRICE));
+return before.calls() > 0 && now >= FACTOR * old && now - old >= floor * before.calls() && otherPrice ? Optional.of(metric)
                 : Optional.empty();
     }
 
@@ -90,7 +106,7 @@ public final class DoublingRule {
                 Map.entry(name, metric), any -> sum(callers.getOrDefault(name, List.of()), method, metric));
         Callers itself = sum(List.of(method), method, metric);
         return isMostOf(all.spent() - itself.spent(), work.after(method).total().instructions())
-                && 2 * (all.growth() - itself.growth()) < growth(method, metric);
+                && !Shares.accountsFor((double) (all.growth() - itself.growth()), (double) growth(method, metric));
     }
 
     private Callers sum(List<MethodKey> candidates, MethodKey callee, MetricId metric) {

@@ -1,5 +1,9 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.Rule;
+import java.util.Set;
+
 import dev.postage.report.verdict.ExitCode;
 import java.util.List;
 import java.util.Optional;
@@ -12,25 +16,30 @@ import java.util.stream.Stream;
  * @param lacksModules whether the tests of a module are missing, so that the others must check the whole change
  * @param missingTests those of the modules that were compared
  * @param otherLibraries whether the two sides differ in a library
+ * @param checkedNothing whether a check was asked for, and no row has a result
+ * @param uncheckedMethods the changed methods that were not checked
  */
 public record ExitPolicy(
-        boolean allChanges, boolean lacksModules, List<MissingTests> missingTests, boolean otherLibraries) {
+        boolean allChanges, boolean lacksModules, List<MissingTests> missingTests, boolean otherLibraries, boolean checkedNothing, Set<MethodKey> uncheckedMethods) {
+    private static final Rule<ExitPolicy> MISSING_TESTS = new Rule<>("missing tests",
+            "A passing test has no counts, and a library or code that it may have run has changed.",
+            it -> it.missingTests.stream().anyMatch(tests -> tests.mayHaveRunChange() || it.otherLibraries));
+
+    /** The rules that give a report exit code 4 although it breaks no limit. */
+    public static final List<Rule<ExitPolicy>> RULES = List.of(
+            new Rule<>("nothing checked", "No row has a result, as when every test is new, failing or edited beside a changed method.", ExitPolicy::checkedNothing),
+            new Rule<>("required", "You passed `--require-checked`, and a changed method was not checked.", it -> it.allChanges && !it.uncheckedMethods.isEmpty()),
+            new Rule<>("missing module", "A module could not be built or tested, and a library has changed or a changed method was not checked.", it -> it.lacksModules && (it.otherLibraries || !it.uncheckedMethods.isEmpty())),
+            MISSING_TESTS);
+
     /** Whether a changed method that was not checked keeps the report from passing. */
     public boolean requiresAllChanges() {
-        return allChanges || lacksModules || missingTestsMatter();
+        return allChanges || lacksModules || MISSING_TESTS.appliesTo(this);
     }
 
-    private boolean missingTestsMatter() {
-        return missingTests.stream().anyMatch(tests -> tests.mayHaveRunChange() || otherLibraries);
-    }
-
-    /** The exit code that replaces a pass if too little was checked; empty if the outcome stands. */
-    public Optional<ExitCode> overrule(ExitCode outcome, boolean checkedNothing, boolean missedChanges) {
-        boolean gaps = checkedNothing
-                || (requiresAllChanges() && missedChanges)
-                || (lacksModules && otherLibraries)
-                || missingTestsMatter();
-        return gaps && outcome == ExitCode.WITHIN_LIMITS ? Optional.of(ExitCode.NOT_COMPARABLE) : Optional.empty();
+    /** The names of the rules that turn a pass into exit code 4; empty if the outcome stands. */
+    public List<String> overruling(ExitCode outcome) {
+        return outcome == ExitCode.WITHIN_LIMITS ? Rule.applying(RULES, this) : List.of();
     }
 
     /** The exit code of a suite or scenario after some of its broken limits have been accepted. */

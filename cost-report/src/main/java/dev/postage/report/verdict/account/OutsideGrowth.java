@@ -1,5 +1,7 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.report.verdict.Rule;
+
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.LimitProfile;
@@ -23,7 +25,14 @@ import java.util.stream.Stream;
 
 /** Compares the {@link OutsideWork} of a suite with its baseline's. Like a row, the remainder fails only if changed code can explain its growth. */
 public final class OutsideGrowth {
-    private final SuiteCost suite;
+    public static final Rule<Background> BACKGROUND_TOTAL = new Rule<>("background total",
+"Unless its methods are compared by call, the total of the background threads fails beyond its limit if a change" + " can have caused that, and timers, mocks or other tests cannot.",
+it -> it.growth().isBeyondDoubt(it.rows()) && !it.growth().code.isMostlyScaffolding(it.growth().now.remainder()));
+
+/** Background work that is over its limit after a change. */
+public record Background(OutsideGrowth growth, List<JudgedTest> rows) {}
+
+private final SuiteCost suite;
     private final OutsideWork before;
     private final OutsideWork now;
     private final OutsideCode code;
@@ -115,8 +124,7 @@ public final class OutsideGrowth {
                 grown(LimitProfile.SUITE_REMAINDER, expected(cause).remainder(), now.remainder());
         boolean fails = !grown.isEmpty()
                 && cause.isPresent()
-                && isBeyondDoubt(rows)
-                && !code.isMostlyScaffolding(now.remainder());
+                && BACKGROUND_TOTAL.appliesTo(new Background(this, rows));
         return grown.stream()
                 .map(metric -> new LargeGrowth(
                         Part.REMAINDER,

@@ -1,9 +1,44 @@
 package dev.postage.report.verdict.cause;
 
-/** What a suite is compared with. */
+import dev.postage.report.cost.code.EditedMethod;
+import java.util.List;
+import java.util.Map;
+import dev.postage.report.runs.MethodKey;
+import java.util.function.Predicate;
+import java.util.Set;
+
+/** What a suite is compared with. The defaults are those of a saved baseline, and {@link BaseCommit} explains them. */
 public sealed interface Base permits Base.Saved, BaseCommit {
     Base SAVED = new Saved();
 
+    /** The rules for a row that has grown, of which the first that applies decides. */
+    List<GrowthRule> rules();
+
+    default String name() {
+        return "";
+    }
+
+    default Predicate<MethodKey> unfinishedThen() {
+        return row -> false;
+    }
+
+    default Predicate<MethodKey> unfinished() {
+        return row -> false;
+    }
+
+    default Map<MethodKey, EditedMethod> edits() {
+        return Map.of();
+    }
+
+    default Set<String> sameSource() {
+        return Set.of();
+    }
+
     /** A baseline that the user has saved. It cannot run again, and has only one total for each method. */
-    record Saved() implements Base {}
+    record Saved() implements Base {
+        @Override
+        public List<GrowthRule> rules() {
+            return GrowthRule.SINCE_SAVING;
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package dev.postage.report.verdict.cause;
 
+import java.util.List;
+
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
@@ -31,7 +33,10 @@ public record BaseCommit(
     /** The label of a method's instructions without its callees, in {@link #rows}. */
     public static final String OWN_INSTRUCTIONS = "own";
 
-    /** The name of a row in {@link #rows}. */
+    @Override
+public List<GrowthRule> rules() { return GrowthRule.BETWEEN_COMMITS; }
+
+/** The name of a row in {@link #rows}. */
     public static String nameOf(TestCost row) {
         return TestCost.nameOf(row.method()) + row.method().descriptor();
     }

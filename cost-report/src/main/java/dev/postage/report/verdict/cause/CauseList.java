@@ -1,5 +1,7 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.verdict.change.OwnGrowth;
+
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.JarFamily;
 import dev.postage.report.verdict.GrowthCause;
@@ -95,3 +97,4 @@ final class CauseList {
                         .collect(Collectors.toSet()));
     }
 }
+

@@ -64,13 +64,7 @@ record ChangeCost(
 
     /** Whether the row ran it before, and each call now costs more. */
     boolean costsMorePerCall(MetricId metric) {
-        double earlier = (double) metric.of(now.total()) - metric.of(growth);
-        return entriesBefore > 0
-                && metric.of(now.total()) * (double) entriesBefore
-                        > earlier * entries() * (1 + NoiseThresholds.JITTER_PERCENT / 100.0);
-    }
-
-    long entries() {
-        return now.total().extra(MethodCost.ENTRIES);
-    }
+        CostPerCall earlier = new CostPerCall((double) (metric.of(now.total()) - metric.of(growth)), (double) entriesBefore);
+return entriesBefore > 0 && CostPerCall.of(now.total(), metric, MethodCost.ENTRIES).exceeds(earlier, 1 + NoiseThresholds.JITTER_PERCENT / 100.0);
+}
 }

@@ -1,5 +1,8 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.change.SuiteChanges;
+
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.methods.MethodCost;
@@ -44,23 +47,22 @@ final class ChangeCosts {
         TestCost cost = row.test().cost();
         Map<MethodKey, CodeChange> ran = ranBy(row);
         Map<MethodKey, MethodCost> now = cost.costsOf(ran::containsKey);
-        Optional<Map<MethodKey, Counts>> before =
-                base instanceof BaseCommit commit ? commit.costsIn(cost) : Optional.empty();
-        if (base instanceof BaseCommit && before.isEmpty()) {
-            return List.of();
-        }
-        List<ChangeCost> costs = new ArrayList<>();
-        ran.forEach((key, change) -> {
-            MethodCost measured = change.kind() == CodeChange.Kind.LIBRARY
+        Optional<Map<MethodKey, Counts>> before = Optional.empty();
+if (base instanceof BaseCommit commit) {
+    before = commit.costsIn(cost);
+    if (before.isEmpty()) { return List.of(); }
+}
+List<ChangeCost> costs = new ArrayList<>();
+        for (MethodKey key : ran.keySet()) {
+CodeChange change = ran.get(key);
+MethodCost measured = change.kind() == CodeChange.Kind.LIBRARY
                     ? new MethodCost(changes.reach().of(cost).get(change), Map.of())
                     : now.containsKey(key)
                             ? new MethodCost(now.get(key).basis(), now.get(key).sites())
                             : MethodCost.NONE;
             if (measured.total().instructions() > 0) {
                 costs.add(before.map(all -> exact(change, measured, all.getOrDefault(key, Counts.ZERO), key, cost))
-                        .orElseGet(() -> totals.estimate(change, key, measured, row)));
-            }
-        });
+                        .orElseGet(() -> totals.estimate(change, key, measured, row))); } }
         return costs;
     }
 
@@ -92,10 +94,8 @@ final class ChangeCosts {
 
     /** Whether a method has only gained a cheap check, such as one for null, which cannot be why it costs more. */
     private boolean onlyChecks(ChangeCost cost) {
-        EditedMethod edited = base instanceof BaseCommit commit
-                ? commit.edits().get(cost.change().key())
-                : null;
-        return edited != null
+        EditedMethod edited = base.edits().get(cost.change().key());
+return edited != null
                 && edited.onlyInserts()
                 && cost.now().sites().entrySet().stream()
                         .filter(site ->
@@ -107,7 +107,7 @@ final class ChangeCosts {
 
     /** The instructions of a method, without those of its calls on unchanged lines. */
     private long onChangedLines(MethodKey method, MethodCost cost) {
-        EditedMethod edited = ((BaseCommit) base).edits().get(method);
+        EditedMethod edited = base.edits().get(method);
         return cost.total().instructions()
                 - cost.sites().entrySet().stream()
                         .filter(site -> edited != null

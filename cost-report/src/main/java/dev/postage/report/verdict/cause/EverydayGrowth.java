@@ -1,5 +1,8 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.Rule;
+
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
@@ -10,15 +13,25 @@ import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.Bound;
 import java.util.List;
 
-/** Recognises growth that breaks a wide limit, but says too little about production to block a merge. */
+/** The rules for growth that breaks a wide limit, but says too little about production to block a merge. */
 final class EverydayGrowth {
     /** A logger's objects, bytes and writes are not measured, so each of its instructions excuses this many. */
     private static final int MOST_PER_INSTRUCTION = 4;
 
-    private EverydayGrowth() {}
+    static final Rule<GrownRow> LOG_LINES = new Rule<>(
+"log lines",
+"Without `--strict`, growth from a changed method's log lines outside loops, or from the method handles" + " behind a record's methods, is only a notice.",
+it -> it.allowsNotice() && isIncidental(it.row(), it.suite().costs().in(it.row())));
+
+static final Rule<GrownRow> SET_UP = new Rule<>(
+"set-up",
+"Without `--strict`, a set-up method only gets a notice if it keeps the limits together with its tests.",
+it -> it.allowsNotice() && it.cost().isSetUp() && isSmallBesideTests(it.row(), it.suite().unedited()));
+
+private EverydayGrowth() {}
 
     /** Whether the row would keep its limits without the new log lines and method handles of its changed methods. */
-    static boolean isIncidental(OwnGrowth row, List<ChangeCost> costs) {
+    private static boolean isIncidental(OwnGrowth row, List<ChangeCost> costs) {
         long added = costs.stream()
                 .filter(cost -> costs.stream().noneMatch(cost::isWithin))
                 .mapToLong(cost -> cost.growth().extra(InclusiveCost.INCIDENTAL))
@@ -33,7 +46,7 @@ final class EverydayGrowth {
     }
 
     /** Whether a set-up method keeps its limits together with its tests, as after preparing their work in advance. */
-    static boolean isSmallBesideTests(OwnGrowth setUp, List<OwnGrowth> rows) {
+    private static boolean isSmallBesideTests(OwnGrowth setUp, List<OwnGrowth> rows) {
         List<OwnGrowth> tests = rows.stream()
                 .filter(row -> setUp.test().cost().prepares(row.test().cost()))
                 .toList();

@@ -1,112 +1,93 @@
 package dev.postage.report.verdict.cause;
 
-import static dev.postage.report.verdict.cause.Decision.waiveIf;
-
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.methods.MethodCost;
-import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.change.GrowthSize;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.Rule;
+import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.verdict.Waiver;
-import dev.postage.report.verdict.cause.MeasuredRules.Case;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/** The last of the {@link MeasuredRules}, for growth outside the changed code. Not thread-safe. */
+/** The rules for growth that no changed code accounts for. */
 final class GrowthElsewhere {
-    private final SuiteChanges changes;
-    private final ChangeCosts costs;
-    private final Rerun rerun;
-    private final boolean strict;
-    private final Set<MethodKey> testCode;
+    /** A saved baseline cannot be counted again, so a change without a visible link needs this many times the cost. */
+    private static final int STRIKING_FACTOR = 2;
 
-    GrowthElsewhere(SuiteChanges changes, ChangeCosts costs, SuiteCost suite, Rerun rerun, boolean strict) {
-        this.changes = changes;
-        this.costs = costs;
-        this.rerun = rerun;
-        this.strict = strict;
-        this.testCode = suite.code().methods().stream()
-                .filter(MethodCode::ofTests)
-                .map(MethodCode::key)
-                .collect(Collectors.toSet());
+    static final Rule<GrownRow> SAME_CODE = new Rule<>(
+            "same code",
+            "Growth is waived if no change can have reached the row.",
+            it -> it.suspects().isEmpty() && !ranUnknownCode(it));
+
+    static final Rule<GrownRow> WEAK_LINK = new Rule<>(
+            "weak link",
+            "Growth is waived if no change has a visible link to the row, unless one could reach it, and it costs "
+                    + STRIKING_FACTOR + " times as much or makes more queries.",
+            it -> (isStriking(it.row()) ? it.suspects() : it.linked()).isEmpty());
+
+    static final Rule<GrownRow> SMALL = new Rule<>(
+            "small elsewhere",
+            "Without `--strict`, small growth outside the changed code gets no notice.",
+            it -> it.size() == GrowthSize.SMALL && !it.suite().strict());
+
+    static final Rule<GrownRow> UNREPEATED = new Rule<>(
+            "unrepeated",
+            "Small growth outside the changed code is waived, unless it repeats in a strict gate's `--rerun`, or a"
+                    + " service has a new call or a costlier cheapest request.",
+            it -> it.size() == GrowthSize.SMALL
+                    && !(it.suite().strict() && it.suite().rerun().covers(it.row().test()))
+                    && !hasUnmeasuredChange(it));
+
+    static final Rule<GrownRow> INLINED_CONSTANT = new Rule<>(
+            "inlined constant",
+            "If a test has inlined a changed constant, growth that the main code cannot account for is waived.",
+            it -> it.changes().isRecompiled(it.row()) && !it.mayHaveGrownIn(inMainCode(it)));
+
+    static final Rule<GrownRow> TEST_LOOP = new Rule<>(
+            "test's own loop",
+            "Growth that only the test code can account for is waived.",
+            it -> it.size() == GrowthSize.LARGE && !it.mayHaveGrownIn(outsideTestCode(it)));
+
+    static final Rule<GrownRow> NO_SECOND_RUN = new Rule<>(
+            "no second run",
+            "Growth outside the changed code is not checked if the row cannot be counted again.",
+            it -> it.suite().rerun().missed(it.row().test()));
+
+    static final Rule<GrownRow> ELSEWHERE = new Rule<>(
+            "elsewhere", "Any other growth counts, and the report names the likeliest change.", it -> true);
+
+    private GrowthElsewhere() {}
+
+    static Waiver waiverOfWeakLink(GrownRow grown) {
+        return ranUnknownCode(grown) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE;
     }
 
-    /** Until the row has been counted again, its failure is provisional. */
-    Optional<Decision> betweenCommits(Case measured) {
-        OwnGrowth row = measured.row();
-        List<CodeChange> suspects = changes.suspectsOf(row, measured.size().isRepeatableIn(row)).stream()
-                .sorted(Comparator.comparing(costs.checksAmong(costs.in(row))::contains))
-                .toList();
-        boolean unknown = changes.reach().ranUnknownCode(row, changes.baseline().code());
-        return waiveIf(suspects.isEmpty() && !unknown, Waiver.SAME_CODE)
-                .or(() -> waiveIf(measured.size() == GrowthSize.SMALL && !strict, Waiver.UNMEASURED))
-                .or(() -> waiveIf(changes.isRecompiled(row) && !mayHaveGrownInMainCode(row), Waiver.UNMEASURED))
-                .or(() -> waiveIf(rerun.missed(row.test()), Waiver.NOT_RECOUNTED))
-                .or(() -> blameLikeliest(measured, suspects));
+    private static boolean ranUnknownCode(GrownRow grown) {
+        return grown.changes().reach().ranUnknownCode(grown.row(), grown.changes().baseline().code());
     }
 
-    /**
-     * A saved baseline cannot be counted again, so weak evidence needs more growth, or a second run of today's code.
-     */
-    Optional<Decision> sinceSaving(Case measured) {
-        OwnGrowth row = measured.row();
-        boolean striking = row.breaksLimitOnOperations() || row.largestGrowth() >= 2;
-        List<CodeChange> suspects =
-                changes.suspectsOf(row, striking && measured.size().isRepeatableIn(row));
-        if (suspects.isEmpty()) {
-            boolean unknown =
-                    changes.reach().ranUnknownCode(row, changes.baseline().code());
-            return waiveIf(true, unknown ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
-        }
-        boolean counts = measured.size() == GrowthSize.LARGE
-                ? !grewInTestCode(row)
-                : (strict && rerun.covers(row.test())) || hasUnmeasuredChange(row);
-        return waiveIf(!counts, Waiver.UNMEASURED).or(() -> blameLikeliest(measured, suspects));
+    private static boolean isStriking(OwnGrowth row) {
+        return row.breaksLimitOnOperations() || row.largestGrowth() >= STRIKING_FACTOR;
     }
 
-    /** A test that inlines a larger constant of the main code may merely build a larger input. */
-    private boolean mayHaveGrownInMainCode(OwnGrowth row) {
-        Counts main = row.test().cost().costsOf(method -> !testCode.contains(method)).values().stream()
+    private static Counts inMainCode(GrownRow grown) {
+        return grown.cost().costsOf(method -> !grown.suite().testCode().contains(method)).values().stream()
                 .map(MethodCost::basis)
                 .reduce(Counts.ZERO, Counts::plus);
-        return row.grown().stream()
-                .anyMatch(check -> check.limit().measure().id().of(main) >= row.totalGrowth(check) / 2);
     }
 
-    /** Whether the growth must be in the test code, because all other code costs less than half of it. */
-    private boolean grewInTestCode(OwnGrowth row) {
-        TestCost cost = row.test().cost();
-        Counts outside = cost.details().orElseThrow().uses().stream()
-                .filter(use -> testCode.contains(use.code()) && !use.scaffolding())
+    private static Counts outsideTestCode(GrownRow grown) {
+        return grown.cost().details().orElseThrow().uses().stream()
+                .filter(use -> grown.suite().testCode().contains(use.code()) && !use.scaffolding())
                 .map(TestDetails.Use::cost)
-                .reduce(cost.ownInAllRuns(), Counts::minus);
-        return row.grown().stream()
-                .allMatch(check -> check.limit().measure().id().of(outside) < row.totalGrowth(check) / 2);
+                .reduce(grown.cost().ownInAllRuns(), Counts::minus);
     }
 
     /** The agent does not total the methods of a service. A new call or a uniform rise is then the only evidence. */
-    private boolean hasUnmeasuredChange(OwnGrowth row) {
-        return row.test().cost().inclusive().isEmpty()
-                && changes.ranBy(row).stream()
-                        .anyMatch(change ->
-                                change.callsMore() || row.grown().stream().anyMatch(row::cheapestGrew));
-    }
-
-    /** Names the first of the suspects, none of which is known to account for the growth. */
-    private Optional<Decision> blameLikeliest(Case measured, List<CodeChange> suspects) {
-        return Decision.fail(suspects.stream()
-                .findFirst()
-                .map(cause -> new Attribution(
-                        cause,
-                        false,
-                        GrowthShares.contributors(
-                                measured.row(), measured.costs(), cause, changes.unmeasuredIn(measured.row())),
-                        suspects.subList(1, suspects.size()))));
+    private static boolean hasUnmeasuredChange(GrownRow grown) {
+        OwnGrowth row = grown.row();
+        return grown.cost().inclusive().isEmpty()
+                && grown.changes().ranBy(row).stream()
+                        .anyMatch(change -> change.callsMore()
+                                || row.grown().stream().anyMatch(check -> RequestMix.cheapestGrew(row, check)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.verdict.change.OwnGrowth;
+
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
@@ -13,9 +15,6 @@ import java.util.stream.Stream;
 
 /** Divides the growth behind one broken limit of a row among the changes that the row ran. */
 final class GrowthShares {
-    /** The changes must add at least this share of the growth. The rest may be noise, or in unchanged code. */
-    private static final double ENOUGH = 0.5;
-
     /** A change with a smaller share has no part in the growth. */
     private static final double NOTABLE = 0.05;
 
@@ -83,7 +82,8 @@ final class GrowthShares {
                 .map(check -> new GrowthShares(row, check, costs));
     }
 
-    private static boolean isMeasured(MetricId metric) {
+    /** Whether methods are measured in it. */
+static boolean isMeasured(MetricId metric) {
         return metric instanceof Metric || MethodCost.OPERATIONS.contains(metric.label());
     }
 
@@ -151,11 +151,11 @@ final class GrowthShares {
     private Optional<ChangeCost> leader(boolean libraries) {
         List<ChangeCost> some =
                 outer.stream().filter(cost -> cost.isLibrary() == libraries).toList();
-        if (some.stream().mapToDouble(this::added).sum() < ENOUGH * growth) {
+        if (!Shares.accountsFor(some.stream().mapToDouble(this::added).sum(), growth)) {
             return Optional.empty();
         }
         return some.stream()
-                .filter(cost -> !libraries && added(cost) >= ENOUGH * growth)
+                .filter(cost -> !libraries && Shares.accountsFor(added(cost), growth))
                 .max(Comparator.comparingLong(ChangeCost::instructions))
                 .or(() -> some.stream().findFirst());
     }

@@ -1,5 +1,7 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.verdict.change.OwnGrowth;
+
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoublePredicate;
 
 /**
  * Compares what each method costs in a whole suite with a saved baseline, which has no room for its cost in each row.
@@ -77,18 +80,18 @@ final class MethodTotals {
      */
     boolean isMovedWork(OwnGrowth row, LimitCheck check, boolean callsMore) {
         MetricId metric = check.limit().measure().id();
-        double half = row.totalGrowth(check) / 2;
-        Map<MethodKey, Counts> large = SuiteCost.methodTotals(List.of(row.test().cost()));
-        large.values().removeIf(cost -> metric.of(cost) < half);
-        if (!(metric instanceof Metric) || large.keySet().stream().anyMatch(key -> growth(key, metric) >= half)) {
-            return false;
-        }
-        // what is left are the methods that must have grown in this row
-        large.values().removeIf(cost -> metric.of(cost) < metric.of(row.totalBefore()) + half);
-        boolean sameTotals = !large.isEmpty()
-                && large.keySet().stream().allMatch(key -> hasSameCalls(key) && -growth(key, metric) < half)
-                && rows.stream().anyMatch(other -> other.knows(metric) && -other.growth(metric) * other.runs() >= half);
-        return sameTotals || (!callsMore && comesFirst(row));
+        DoublePredicate accounts = part -> Shares.accountsFor(part, row.totalGrowth(check));
+Map<MethodKey, Counts> large = SuiteCost.methodTotals(List.of(row.test().cost()));
+large.values().removeIf(cost -> !accounts.test((double) metric.of(cost)));
+if (!(metric instanceof Metric) || large.keySet().stream().anyMatch(key -> accounts.test(growth(key, metric)))) {
+    return false;
+}
+// what is left are the methods that must have grown in this row
+large.values().removeIf(cost -> !accounts.test((double) (metric.of(cost) - metric.of(row.totalBefore()))));
+boolean sameTotals = !large.isEmpty()
+        && large.keySet().stream().allMatch(key -> hasSameCalls(key) && !accounts.test(-growth(key, metric)))
+        && rows.stream().anyMatch(other -> other.knows(metric) && accounts.test(-other.growth(metric) * other.runs()));
+return sameTotals || (!callsMore && comesFirst(row));
     }
 
     /** Whether it has taken over one-time work from a row that now runs later, or not at all. */
@@ -96,7 +99,7 @@ final class MethodTotals {
         long added = row.oneTimeGrowth();
         return added > 0
                 && (!baseline.absentFrom(suite).isEmpty()
-                        || rows.stream().anyMatch(other -> -2 * other.oneTimeGrowth() >= added));
+                        || rows.stream().anyMatch(other -> Shares.accountsFor((double) -other.oneTimeGrowth(), (double) added)));
     }
 
     private boolean hasSameCalls(MethodKey method) {
@@ -104,8 +107,7 @@ final class MethodTotals {
                 == now(method).extra(MethodCost.ENTRIES);
     }
 
-    private long growth(MethodKey method, MetricId metric) {
-        return metric.of(now(method)) - metric.of(saved(method).orElse(Counts.ZERO));
+    private double growth(MethodKey method, MetricId metric) { return (double) metric.of(now(method).minus(saved(method).orElse(Counts.ZERO)));
     }
 
     private Optional<Counts> saved(MethodKey method) {

@@ -1,5 +1,8 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.Rule;
+
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
 
@@ -20,6 +23,10 @@ import java.util.stream.Collectors;
 
 /** A second run of some or all rows. A regression shows in every run, so a default limit must break in both. */
 public sealed interface Rerun {
+Rule<Second> SECOND_RUN = new Rule<>("second run", "A row passes if it keeps the limit in a second run that does the same work.", it -> it.rerun().covers(it.row()) && it.rerun().keeps(it.row(), it.check()));
+
+/** A limit that a row broke in its first run. */
+record Second(Rerun rerun, JudgedTest row, LimitCheck check) {}
     /**
      * A second run of today's code, which is compared with the same baseline.
      *
@@ -42,7 +49,7 @@ public sealed interface Rerun {
 
     /** Waives the default limits that the row kept in the second run. */
     default JudgedTest clear(JudgedTest test) {
-        return covers(test) ? test.waivedIf(check -> keeps(test, check), Waiver.PASSED_RERUN) : test;
+        return test.waivedIf(check -> SECOND_RUN.appliesTo(new Second(this, test, check)), Waiver.PASSED_RERUN);
     }
 
     /** Whether the row ran again, and broke all the same limits. */
@@ -67,8 +74,7 @@ public sealed interface Rerun {
                 .filter(change -> !change.ofTests())
                 .map(CodeChange::key)
                 .filter(skipped::containsKey)
-                .allMatch(method -> 2 * second.code().executed().getOrDefault(method, 0L)
-                        >= skipped.get(method).instructions());
+                .allMatch(method -> Shares.accountsFor(second.code().executed().getOrDefault(method, 0L).doubleValue(), (double) skipped.get(method).instructions()));
     }
 
     /** There has been no second run. */

@@ -1,5 +1,7 @@
 package dev.postage.report.verdict.legacy;
 
+import dev.postage.report.runs.Counts;
+
 /** The thresholds that only the rules of older baselines have. Changing one would change their verdicts. */
 final class LegacyThresholds {
     /** A change is blamed if the probability that so many of its tests grew by chance is below this. */
@@ -30,5 +32,32 @@ final class LegacyThresholds {
     /** A change with no visible link to a test is a weak lead, so the test must have grown by this multiple. */
     static final int UNLINKED_GROWTH_FACTOR = 1;
 
-    private LegacyThresholds() {}
+    /** A count that moves by less may only have met other hash codes. */
+static final int JITTER_PERCENT = 1;
+
+/** If a test moves by more, it has probably swapped work with other tests. */
+static final int TEST_ORDER_PERCENT = 5;
+
+/** A test can inherit work from several others, so it must grow by this many times the largest saving. */
+static final int INHERITED_WORK_FACTOR = 4;
+
+/** Work rarely costs exactly the same in another test, so amounts within this factor may be the same work. */
+static final int SIMILAR_WORK_FACTOR = 2;
+
+/** Growth by this multiple is not excused by an edit of the test, nor by a saving of another size elsewhere. */
+static final int HUGE_GROWTH_FACTOR = 100;
+
+/** With fewer later requests than this, even the cheapest one may still have been filling caches. */
+static final int MIN_WARM_REQUESTS = 3;
+
+/** One in so many requests may meet a rare event on its connection. */
+static final int RARE_EVENT_DIVISOR = 10;
+
+/** What such an event may add. */
+static final Counts CONNECTION_EVENT = new Counts(60_000, 100, 5_000);
+
+/** How far timing may move even the cheapest request that uses a socket. */
+static final Counts SOCKET_JITTER = new Counts(2_000, 0, 0);
+
+private LegacyThresholds() {}
 }

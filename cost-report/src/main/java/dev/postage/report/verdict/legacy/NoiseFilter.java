@@ -1,12 +1,12 @@
 package dev.postage.report.verdict.legacy;
 
-import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.JITTER_PERCENT;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.CHANCE_GROWTH_PERCENT;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.SIGNIFICANCE_PERCENT;
 
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToIntFunction;

@@ -1,9 +1,9 @@
 package dev.postage.report.verdict.legacy;
 
-import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
-import static dev.postage.report.runs.NoiseThresholds.INHERITED_WORK_FACTOR;
-import static dev.postage.report.runs.NoiseThresholds.JITTER_PERCENT;
-import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.HUGE_GROWTH_FACTOR;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.INHERITED_WORK_FACTOR;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.JITTER_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.SIMILAR_WORK_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.MODERATE_GROWTH_PERCENT;
 
@@ -15,7 +15,7 @@ import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

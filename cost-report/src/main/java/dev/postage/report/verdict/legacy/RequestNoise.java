@@ -1,7 +1,7 @@
 package dev.postage.report.verdict.legacy;
 
-import static dev.postage.report.runs.NoiseThresholds.SIMILAR_WORK_FACTOR;
-import static dev.postage.report.runs.NoiseThresholds.TEST_ORDER_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.SIMILAR_WORK_FACTOR;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.TEST_ORDER_PERCENT;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
@@ -12,8 +12,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
-import dev.postage.report.verdict.cause.OwnGrowth;
-import dev.postage.report.verdict.cause.RequestMix;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ final class RequestNoise {
     private static final String WAITS = MetricType.WAITS.key();
 
     private final List<JudgedTest> rows;
-    private final RequestMix requests;
+    private final LegacyRequests requests;
     private final boolean allTestsRan;
 
     /** What the first runs of all rows have saved, by metric and by whether the row in question is warm. */
@@ -38,7 +37,7 @@ final class RequestNoise {
         this.rows = suite.tests();
         this.allTestsRan =
                 baseline.absentFrom(suite.cost()).stream().noneMatch(entry -> baseline.kind(entry) == RowKind.TEST);
-        this.requests = new RequestMix(evidence.changes(), rows);
+        this.requests = new LegacyRequests(evidence.changes(), rows);
     }
 
     /** @param heavier whether the suspected code visibly does more than before */
@@ -57,10 +56,10 @@ final class RequestNoise {
         if (!(check.limit().origin() instanceof Origin.BuiltIn)) {
             return true;
         }
-        boolean warm = row.isWarm();
-        boolean everyRequest = row.cheapestGrew(check);
+        boolean warm = LegacyRequests.isWarm(row);
+        boolean everyRequest = LegacyRequests.cheapestGrew(row, check);
         boolean sameWork =
-                RequestMix.hasSameCount(row) && !row.mayBeTiming(metric) && !mayHaveInherited(row, metric, warm);
+                LegacyRequests.hasSameCount(row) && !LegacyRequests.mayBeTiming(row, metric) && !mayHaveInherited(row, metric, warm);
         boolean same = requests.hasSameClients(row) && (sameWork || (warm && everyRequest));
         boolean clear = everyRequest || (sameWork && isStriking(row, metric));
         return heavier ? same || clear : same && clear;
@@ -104,6 +103,6 @@ final class RequestNoise {
     }
 
     boolean hasSameRequests(OwnGrowth row) {
-        return requests.isSame(row);
+        return LegacyRequests.hasSameCount(row) && requests.hasSameClients(row);
     }
 }

@@ -2,7 +2,7 @@ package dev.postage.report.verdict.legacy;
 
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.verdict.GrowthCause;
-import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;

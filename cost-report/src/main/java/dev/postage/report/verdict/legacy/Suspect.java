@@ -3,7 +3,7 @@ package dev.postage.report.verdict.legacy;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
-import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,9 @@
 package dev.postage.report.verdict.legacy;
 
-import static dev.postage.report.runs.NoiseThresholds.HUGE_GROWTH_FACTOR;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+
+import static dev.postage.report.verdict.legacy.LegacyThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.Finding.blameIf;
 import static dev.postage.report.verdict.legacy.Finding.waiveIf;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
@@ -12,9 +15,9 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.Waiver;
-import dev.postage.report.verdict.cause.ChangeReach;
-import dev.postage.report.verdict.cause.GrowthSize;
-import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.change.ChangeReach;
+import dev.postage.report.verdict.change.GrowthSize;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -125,8 +128,14 @@ final class TestRules {
     }
 
     private boolean onlyPolledLonger(OwnGrowth test) {
-        return test.polledLonger() && (hasServer || waitsInUnchangedCode(test));
-    }
+        return polledLonger(test) && (hasServer || waitsInUnchangedCode(test)); }
+
+/** Whether it waited more often, and grew no more than that many more rounds of polling can explain. */
+private static boolean polledLonger(OwnGrowth test) {
+    MetricId waits = MetricId.parse(MetricType.WAITS.key()).orElseThrow();
+    return !test.grown().isEmpty() && test.knows(waits) && test.growth(waits) > 0
+            && test.largestGrowth() <= LegacyThresholds.SIMILAR_WORK_FACTOR * (1 + test.relativeGrowth(waits));
+}
 
     private boolean waitsInUnchangedCode(OwnGrowth test) {
         return size == GrowthSize.LARGE

@@ -5,7 +5,7 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.JarFamily;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.GrowthCause;
-import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

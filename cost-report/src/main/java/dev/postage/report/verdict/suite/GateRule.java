@@ -16,12 +16,12 @@ import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
 import dev.postage.report.verdict.cause.Base;
-import dev.postage.report.verdict.cause.CauseFinder;
-import dev.postage.report.verdict.cause.GrowthSize;
+import dev.postage.report.verdict.change.CauseFinder;
+import dev.postage.report.verdict.change.GrowthSize;
 import dev.postage.report.verdict.cause.MeasuredRules;
-import dev.postage.report.verdict.cause.OwnGrowth;
+import dev.postage.report.verdict.change.OwnGrowth;
 import dev.postage.report.verdict.cause.Rerun;
-import dev.postage.report.verdict.cause.SuiteChanges;
+import dev.postage.report.verdict.change.SuiteChanges;
 import dev.postage.report.verdict.legacy.LegacyRules;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,12 +40,6 @@ import java.util.stream.Stream;
  * @param strict whether all growth that changed code explains fails
  */
 public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base base) {
-    /** The least growth in objects that gets a notice. */
-    private static final int NOTABLE_PERCENT = 1;
-
-    /** The same if it is less than one object in each run. */
-    private static final int NOTABLE_FRACTION_PERCENT = 5;
-
     /** The verdict on a suite that was checked against its strict limits. */
     public JudgedSuite apply(JudgedSuite checked) {
         return SuiteOnPlatform.of(checked, baseline)
@@ -54,7 +48,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
     }
 
     private JudgedSuite judge(JudgedSuite checked) {
-        SuiteChanges changes = new SuiteChanges(baseline, checked, base);
+        SuiteChanges changes = new SuiteChanges(baseline, checked, base.sameSource());
         JudgedSuite marked =
                 checked.map(row -> row.comparesOwnCost() && changes.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
         CauseFinder rules = baseline.format().judgedByMethods()
@@ -109,22 +103,12 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
                 .map(cost -> new JudgedTest(cost, row.firstBefore(), together, List.of()));
     }
 
-    /** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */
     private JudgedTest withoutTrifles(JudgedTest row) {
-        JudgedTest notable =
-                row.with(row.checks().stream().filter(check -> !isTrifle(check)).toList());
-        return baseline.format().judgedByMethods() ? WideLimits.waiveTrade(notable) : notable;
-    }
+JudgedTest notable = WideLimits.withoutTrifles(row);
+return baseline.format().judgedByMethods() ? WideLimits.waiveTrade(notable) : notable;
+}
 
-    private static boolean isTrifle(LimitCheck check) {
-        double percent = 100 * (Severity.factor(check.actual(), check.before()).doubleValue() - 1);
-        return check.outcome() == LimitCheck.Outcome.BROKEN
-                && check.limit().origin() instanceof Origin.BuiltIn
-                && check.limit().measure().id() == Metric.BLOCKS
-                && percent < (Severity.added(check).doubleValue() < 1 ? NOTABLE_FRACTION_PERCENT : NOTABLE_PERCENT);
-    }
-
-    /** The default gate: large growth fails, and small growth in any other row is a notice. */
+/** The default gate: large growth fails, and small growth in any other row is a notice. */
     private static JudgedSuite failOnLarge(JudgedSuite large, JudgedSuite small) {
         List<JudgedTest> rows = rowByRow(
                 large,

@@ -25,7 +25,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.Origin;
-import dev.postage.report.verdict.cause.ChangeReach;
+import dev.postage.report.verdict.change.ChangeReach;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

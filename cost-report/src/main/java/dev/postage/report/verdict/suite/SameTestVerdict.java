@@ -91,6 +91,6 @@ public record SameTestVerdict(JudgedSuite trial, Map<MethodKey, JudgedTest> repl
                         old.checks().stream().filter(SameTestVerdict::isDefault))
                 .toList();
         return new JudgedTest(old.cost().namedLike(edited.cost()), old.firstBefore(), old.laterBefore(), checks)
-                .grownBy(old.contributors());
+                .grownBy(old.contributors()).decidedBy(old.rule().orElseThrow());
     }
 }

@@ -14,7 +14,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.cause.ChangeReach;
+import dev.postage.report.verdict.change.ChangeReach;
 import dev.postage.report.verdict.platform.PlatformEffect;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,7 +98,7 @@ final class SuiteOnPlatform {
                 judged.checks(),
                 judged.edited(),
                 judged.contributors(),
-                judged.editedGrowth());
+                judged.editedGrowth(), judged.rule());
     }
 
     private Optional<EntryOnPlatform> onPlatform(JudgedTest row, Phase phase) {

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.change;
 
 import dev.postage.report.verdict.JudgedSuite;
 

@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.change;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.code.ChangedMethods;
@@ -34,11 +34,12 @@ public final class SuiteChanges {
     /** The changed resources, each with the classes that name it. */
     private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
 
-    public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Base base) {
+    /** @param sameSource the test classes that are not edited, even if they are compiled differently */
+public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Set<String> sameSource) {
         boolean byMethods = baseline.format().judgedByMethods();
         this.baseline = baseline;
         this.now = suite.cost();
-        this.code = byMethods ? withNewCode(base) : CodeDiff.between(baseline.code(), now.code());
+        this.code = byMethods ? withNewCode(sameSource) : CodeDiff.between(baseline.code(), now.code());
         this.reach =
                 new ChangeReach(code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), byMethods);
         baseline.changedResources(now)
@@ -47,7 +48,7 @@ public final class SuiteChanges {
     }
 
     /** A new method is a change wherever it runs, even in a new class. Merely declaring it changes nothing. */
-    private List<CodeChange> withNewCode(Base base) {
+    private List<CodeChange> withNewCode(Set<String> sameSource) {
         List<CodeChange> all = new ArrayList<>(CodeDiff.between(baseline.code(), now.code(), false));
         Set<MethodKey> unknown = now.code().methods().stream()
                 .map(MethodCode::key)
@@ -58,15 +59,10 @@ public final class SuiteChanges {
                     .filter(change -> unknown.contains(change.key()))
                     .forEach(all::add);
         }
-        if (base instanceof BaseCommit commit) {
-            all.stream()
-                    .filter(CodeChange::ofTests)
-                    .map(change -> change.key().className())
-                    .filter(commit.sameSource()::contains)
-                    .forEach(recompiled::add);
-            all.removeIf(change -> recompiled.contains(change.key().className()));
-        }
-        return all;
+        all.stream()
+.filter(CodeChange::ofTests).map(change -> change.key().className()).filter(sameSource::contains).forEach(recompiled::add);
+all.removeIf(change -> recompiled.contains(change.key().className()));
+return all;
     }
 
     /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */
@@ -102,50 +98,12 @@ public final class SuiteChanges {
     }
 
     /** The changes outside the test code that the row ran. */
-    List<CodeChange> ranBy(OwnGrowth row) {
+    public List<CodeChange> ranBy(OwnGrowth row) {
         Map<CodeChange, Counts> reached = reach.of(row.test().cost());
         return reached.keySet().stream()
                 .filter(change -> !change.ofTests() && reached.get(change).instructions() > 0)
                 .sorted(Comparator.comparing(CodeChange::key))
                 .toList();
-    }
-
-    /**
-     * The changes that can have made unchanged code more expensive in a row, the likeliest first.
-     *
-     * @param remote whether to include those that act through static fields, and, if there is no other suspect,
-     *     those that have no visible link to the row
-     */
-    List<CodeChange> suspectsOf(OwnGrowth row, boolean remote) {
-        List<CodeChange> ran = ranBy(row);
-        Stream<CodeChange> unlinked = Stream.of(
-                        reach.indirect().stream().filter(change -> change.kind() != CodeChange.Kind.REMOVED),
-                        code.stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY))
-                .flatMap(some -> some);
-        List<CodeChange> linked = Stream.of(
-                        ran.stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY),
-                        ran.stream().filter(CodeChange::callsMore).sorted(Comparator.comparing(CodeChange::kind)),
-                        resourcesNamedBy(row).stream(),
-                        reaching(row).stream().filter(change -> !ran.contains(change)),
-                        ran.stream(),
-                        reach.declarationsUsedBy(row).stream(),
-                        changedResources().stream(),
-                        remote ? reach.stateReadBy(row).stream() : Stream.<CodeChange>empty())
-                .flatMap(some -> some)
-                .filter(change -> !change.ofTests())
-                .distinct()
-                .toList();
-        return remote && linked.isEmpty() ? unlinked.distinct().toList() : linked;
-    }
-
-    /**
-     * The likeliest of its linked suspects whose whole effect cannot be measured, such as an initialiser or a library.
-     */
-    Optional<CodeChange> unmeasuredIn(OwnGrowth row) {
-        List<CodeChange> ran = ranBy(row);
-        return suspectsOf(row, false).stream()
-                .filter(change -> change.kind() == CodeChange.Kind.LIBRARY || !ran.contains(change))
-                .findFirst();
     }
 
     /** The changed resources that the row's classes name, or else all, since a framework reads them for every row. */
@@ -175,7 +133,7 @@ public final class SuiteChanges {
     }
 
     /** Whether the row ran a test class that has other bytecode from the same source. */
-    boolean isRecompiled(OwnGrowth row) {
+    public boolean isRecompiled(OwnGrowth row) {
         return row.code().map(MethodKey::className).anyMatch(recompiled::contains);
     }
 

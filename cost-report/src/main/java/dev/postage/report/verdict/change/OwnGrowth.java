@@ -1,4 +1,4 @@
-package dev.postage.report.verdict.cause;
+package dev.postage.report.verdict.change;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
@@ -46,52 +46,6 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
     /** Whether it is judged as an endpoint, listener or job. */
     public boolean isRequest() {
         return test.cost().row().isRequest() && !test.predatesHandedOver();
-    }
-
-    /**
-     * Whether it is a request, and even the cheapest one breaks a limit. Neither timing nor further requests can cause
-     * that.
-     */
-    public boolean cheapestGrew(LimitCheck check) {
-        MetricId metric = check.limit().measure().id();
-        long cheapest = test.entry(Phase.STEADY)
-                .flatMap(SavedSuite.Entry::request)
-                .map(request -> metric.of(request.cheapest()))
-                .orElse(0L);
-        Amount mean = check.before().orElseThrow();
-        long missing = test.runsBefore() - test.cost().allRuns().runs();
-        // if requests are missing, assume that they were the cheapest ones
-        long excess = missing > 0 ? Math.max(0, mean.difference() - mean.messages() * cheapest) / runs() : 0;
-        long jitter = usesSockets() ? metric.of(NoiseThresholds.SOCKET_JITTER) : 0;
-        return isRequest()
-                && (isWarm() || SuiteLimits.isOperation(metric))
-                && !Allowance.of((Bound.Growth) check.limit().bound(), new Amount(cheapest + excess, 1))
-                        .permits(new Amount(metric.of(test.cost().cheapest()) - jitter, 1));
-    }
-
-    /** Whether it got enough later requests for the cheapest one to have found the caches filled. */
-    public boolean isWarm() {
-        return runs() >= NoiseThresholds.MIN_WARM_REQUESTS
-                && test.compared().later().isPresent();
-    }
-
-    /** Whether a few rare events on its connections can cost as much as it has grown. */
-    public boolean mayBeTiming(MetricId metric) {
-        long events = usesSockets() ? 1 + runs() / NoiseThresholds.RARE_EVENT_DIVISOR : 0;
-        return growth(metric) * runs() <= events * (double) metric.of(NoiseThresholds.CONNECTION_EVENT);
-    }
-
-    private boolean usesSockets() {
-        return test.cost().allRuns().total().extra(MetricType.SOCKET_WRITES.key()) > 0;
-    }
-
-    /** Whether it waited more often than in the baseline, and grew no more than that many more rounds of polling can explain. */
-    public boolean polledLonger() {
-        MetricId waits = MetricId.parse(MetricType.WAITS.key()).orElseThrow();
-        return !grown.isEmpty()
-                && knows(waits)
-                && growth(waits) > 0
-                && largestGrowth() <= NoiseThresholds.SIMILAR_WORK_FACTOR * (1 + relativeGrowth(waits));
     }
 
     /** Whether its code is known and its arguments are the same, so that only a change of code should make it grow. */
@@ -154,7 +108,7 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
     }
 
     /** The own cost that all its runs had in the baseline, scaled to as many as it has now. */
-    Counts totalBefore() {
+    public Counts totalBefore() {
         double factor = (double) test.cost().allRuns().runs() / test.runsBefore();
         return Stream.concat(test.firstBefore().stream(), test.laterBefore().stream())
                 .map(SavedSuite.Entry::own)
@@ -163,7 +117,7 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
     }
 
     /** The growth of all the runs that one of its checks covers, since the baseline was last saved. */
-    double totalGrowth(LimitCheck check) {
+    public double totalGrowth(LimitCheck check) {
         Measure measure = check.limit().measure();
         return (value(test.mean(measure)) - value(test.meanBefore(measure).orElseThrow()))
                 * test.compared().runs(measure.phase()).runs();

@@ -1,0 +1,63 @@
+package dev.postage.report.verdict;
+
+import java.util.List;
+import dev.postage.report.cost.Phase;
+import java.util.stream.Stream;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.runs.UncountedRuns;
+
+/** The rules that give a suite exit code 4 although it breaks no limit. */
+public final class SuiteGapRules {
+    public static final List<Rule<Facts>> ALL = List.of(
+            new Rule<>(
+                    "incomplete counts",
+                    "A counts file is missing, or code could not be counted that a limit depends on.",
+                    SuiteGapRules::isIncomplete),
+            new Rule<>(
+                    "nothing compared",
+                    "The base has none of a suite's rows, or was counted under other conditions.",
+                    it -> it.suite().baseline().isPresent()
+                            && checksOf(it.suite()).allMatch(check -> check.before().isEmpty())),
+            new Rule<>(
+                    "undecided row",
+                    "A row is over its limit, but there was no second run to rule out chance, or another platform may be the cause.",
+                    it -> it.suite().tests().stream().anyMatch(JudgedTest::isUnsettled)
+                            || it.suite().platform().stream().anyMatch(effect -> !effect.unclear().isEmpty())),
+            new Rule<>(
+                    "missing metric",
+                    "A limit is on a metric that one side did not count.",
+                    it -> !it.suite().missingInBaseline().isEmpty()
+                            || !it.suite().unmeasured().isEmpty()));
+
+    /** @param saving whether the costs are to be saved as a baseline, which also needs complete counts */
+    public record Facts(JudgedSuite suite, boolean saving) {}
+
+    private SuiteGapRules() {}
+
+    /** The names of the rules that keep a suite from passing. */
+    public static List<String> applyingTo(JudgedSuite suite, boolean saving) {
+        return Rule.applying(ALL, new Facts(suite, saving));
+    }
+
+    private static boolean isIncomplete(Facts facts) {
+        SuiteCost cost = facts.suite().cost();
+        return cost.isComplete()
+                ? !cost.failedClasses().isEmpty()
+                        && facts.suite().tests().stream().anyMatch(test -> limitsOneTimeWork(test, cost))
+                : facts.saving() || checksOf(facts.suite()).findAny().isPresent();
+    }
+
+    private static boolean limitsOneTimeWork(JudgedTest test, SuiteCost cost) {
+        // a fixed limit skips the first request, and later ones would have reported such code
+        boolean steady =
+                test.cost().row().isRequest() && cost.failedClasses().stream().allMatch(UncountedRuns::isTraced);
+        return test.checks().stream()
+                .anyMatch(check -> (!check.limit().needsBaseline() && !steady)
+                        || check.limit().measure().phase() == Phase.COLD
+                        || (check.before().isPresent() && !test.comparesOwnCost()));
+    }
+
+    private static Stream<LimitCheck> checksOf(JudgedSuite suite) {
+        return suite.tests().stream().flatMap(test -> test.checks().stream());
+    }
+}

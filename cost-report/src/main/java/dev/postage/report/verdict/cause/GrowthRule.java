@@ -1,0 +1,67 @@
+package dev.postage.report.verdict.cause;
+
+import java.util.function.Function;
+import java.util.List;
+import java.util.Optional;
+import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.Waiver;
+
+/**
+ * Decides about a row that breaks a default limit: it either waives the growth, or lets it count. Growth that counts
+ * fails beyond the wide limits, and gets a notice below them.
+ *
+ * @param waiver empty if the growth counts
+ * @param cause what is to blame then, if that is known
+ */
+public record GrowthRule(
+        Rule<GrownRow> rule,
+        Function<GrownRow, Optional<Waiver>> waiver,
+        Function<GrownRow, Optional<Attribution>> cause) {
+    /** In the order in which they are tried. */
+    public static final List<GrowthRule> BETWEEN_COMMITS = List.of(
+            waiving(OtherWork.FAILED_AT_BASE, OtherWork::waiverOfFailure),
+            waiving(OtherWork.OTHER_DATA, row -> Waiver.OTHER_DATA),
+            waiving(OtherWork.EDITED_TEST, row -> Waiver.OTHER_TEST),
+            counting(OtherWork.MORE_QUERIES, GrownRow::cause),
+            waiving(OtherWork.OTHER_REQUESTS, row -> Waiver.OTHER_REQUESTS),
+            waiving(Timing.POLLING_THREAD, Timing::waiverOfPolling),
+            waiving(Timing.LONGER_WAITS, row -> Waiver.POLLING),
+            waiving(Timing.REQUEST_NOISE, row -> Waiver.UNCONFIRMED),
+            counting(ChangedCodeRules.HIDDEN_CODE, row -> Optional.empty()),
+            waiving(EverydayGrowth.LOG_LINES, row -> Waiver.SMALL),
+            waiving(EverydayGrowth.SET_UP, row -> Waiver.SMALL),
+            counting(ChangedCodeRules.CHANGED_CODE, GrownRow::cause),
+            waiving(GrowthElsewhere.SAME_CODE, row -> Waiver.SAME_CODE),
+            waiving(GrowthElsewhere.SMALL, row -> Waiver.UNMEASURED),
+            waiving(GrowthElsewhere.INLINED_CONSTANT, row -> Waiver.UNMEASURED),
+            waiving(GrowthElsewhere.NO_SECOND_RUN, row -> Waiver.NOT_RECOUNTED),
+            counting(GrowthElsewhere.ELSEWHERE, GrownRow::likeliestCause));
+
+    /** The same for a saved baseline, which cannot run again. */
+    public static final List<GrowthRule> SINCE_SAVING = List.of(
+            waiving(OtherWork.FAILED_AT_BASE, OtherWork::waiverOfFailure),
+            waiving(OtherWork.OTHER_DATA, row -> Waiver.OTHER_DATA),
+            waiving(OtherWork.CLEAN_UP, row -> Waiver.OTHER_DATA),
+            waiving(OtherWork.EDITED_TEST, row -> Waiver.OTHER_TEST),
+            waiving(OtherWork.OTHER_REQUESTS, row -> Waiver.OTHER_REQUESTS),
+            waiving(Timing.POLLING_THREAD, Timing::waiverOfPolling),
+            waiving(Timing.LONGER_WAITS, row -> Waiver.POLLING),
+            waiving(Timing.REQUEST_NOISE, row -> Waiver.UNCONFIRMED),
+            counting(ChangedCodeRules.HIDDEN_CODE, row -> Optional.empty()),
+            waiving(ChangedCodeRules.MOVED_WORK, row -> Waiver.MOVED),
+            waiving(EverydayGrowth.LOG_LINES, row -> Waiver.SMALL),
+            waiving(EverydayGrowth.SET_UP, row -> Waiver.SMALL),
+            counting(ChangedCodeRules.CHANGED_CODE, GrownRow::cause),
+            waiving(GrowthElsewhere.WEAK_LINK, GrowthElsewhere::waiverOfWeakLink),
+            waiving(GrowthElsewhere.UNREPEATED, row -> Waiver.UNMEASURED),
+            waiving(GrowthElsewhere.TEST_LOOP, row -> Waiver.UNMEASURED),
+            counting(GrowthElsewhere.ELSEWHERE, GrownRow::likeliestCause));
+
+    private static GrowthRule waiving(Rule<GrownRow> rule, Function<GrownRow, Waiver> waiver) {
+        return new GrowthRule(rule, waiver.andThen(Optional::of), row -> Optional.empty());
+    }
+
+    private static GrowthRule counting(Rule<GrownRow> rule, Function<GrownRow, Optional<Attribution>> cause) {
+        return new GrowthRule(rule, row -> Optional.empty(), cause);
+    }
+}

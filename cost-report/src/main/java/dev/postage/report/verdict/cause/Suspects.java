@@ -1,0 +1,51 @@
+package dev.postage.report.verdict.cause;
+
+import dev.postage.report.cost.code.CodeChange;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import dev.postage.report.verdict.change.OwnGrowth;
+import java.util.stream.Stream;
+import dev.postage.report.verdict.change.SuiteChanges;
+
+/** Ranks the changes that may be to blame for growth outside the changed code. */
+record Suspects(SuiteChanges changes) {
+/**
+     * The changes that can have made unchanged code more expensive in a row, the likeliest first.
+     *
+     * @param remote whether to include those that act through static fields, and, if there is no other suspect,
+     *     those that have no visible link to the row
+     */
+    List<CodeChange> of(OwnGrowth row, boolean remote) {
+        List<CodeChange> ran = changes.ranBy(row);
+        Stream<CodeChange> unlinked = Stream.of(
+                        changes.reach().indirect().stream().filter(change -> change.kind() != CodeChange.Kind.REMOVED),
+                        changes.code().stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY))
+                .flatMap(some -> some);
+        List<CodeChange> linked = Stream.of(
+                        ran.stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY),
+                        ran.stream().filter(CodeChange::callsMore).sorted(Comparator.comparing(CodeChange::kind)),
+                        changes.resourcesNamedBy(row).stream(),
+                        changes.reaching(row).stream().filter(change -> !ran.contains(change)),
+                        ran.stream(),
+                        changes.reach().declarationsUsedBy(row).stream(),
+                        changes.changedResources().stream(),
+                        remote ? changes.reach().stateReadBy(row).stream() : Stream.<CodeChange>empty())
+                .flatMap(some -> some)
+                .filter(change -> !change.ofTests())
+                .distinct()
+                .toList();
+        return remote && linked.isEmpty() ? unlinked.distinct().toList() : linked;
+    }
+
+    /**
+     * The likeliest of its linked suspects whose whole effect cannot be measured, such as an initialiser or a library.
+     */
+    Optional<CodeChange> unmeasuredIn(OwnGrowth row) {
+        List<CodeChange> ran = changes.ranBy(row);
+        return of(row, false).stream()
+                .filter(change -> change.kind() == CodeChange.Kind.LIBRARY || !ran.contains(change))
+                .findFirst();
+    }
+
+    }
