@@ -1,8 +1,5 @@
 package dev.postage.report;
 
-import dev.postage.report.runs.NoiseThresholds;
-import dev.postage.report.verdict.Rule;
-
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
@@ -22,6 +19,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.postage.report.cli.session.BuildServer;
 import dev.postage.report.measure.timing.UsageProbe;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.verdict.Rule;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.file.Files;
@@ -81,13 +80,19 @@ final class LayersTest {
     }
 
     @Test
-void theRetiredRulesShareOnlyFactsWithTodays() {
-    noClasses().that().resideInAnyPackage(packages("verdict.legacy", "verdict.change")).should()
-        .dependOnClassesThat(resideInAnyPackage(packages("verdict.cause", "verdict.account", "verdict.suite")).or(equivalentTo(NoiseThresholds.class)).or(equivalentTo(Rule.class)))
-        .check(MAIN);
-}
+    void theRetiredRulesShareOnlyFactsWithTodays() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(packages("verdict.legacy", "verdict.change"))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(packages("verdict.cause", "verdict.account", "verdict.suite"))
+                        .or(equivalentTo(NoiseThresholds.class))
+                        .or(equivalentTo(Rule.class)))
+                .check(MAIN);
+    }
 
-@Test void onlyTheCommandLineUsesPicocliOrExits() {
+    @Test
+    void onlyTheCommandLineUsesPicocliOrExits() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(packages("cli", "cli.help", "cli.options"))

@@ -263,7 +263,8 @@ public record SavedSuite(
         return findAsWritten(test, Phase.COLD).flatMap(Entry::details).flatMap(Details::data);
     }
 
-    private boolean hasOtherSources(TestCost test, SuiteCost suite) {
+    /** Whether the files and providers that a test takes its data from have changed. */
+    public boolean hasOtherSources(TestCost test, SuiteCost suite) {
         TestData.Sources now = suite.code().files().data().get(test.method());
         return dataOf(test)
                 .map(saved -> saved.replace(FAILED, ""))

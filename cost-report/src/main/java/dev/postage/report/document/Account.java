@@ -1,7 +1,5 @@
 package dev.postage.report.document;
 
-import dev.postage.report.verdict.account.MethodEvidence;
-
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
@@ -15,6 +13,7 @@ import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.account.ExitPolicy;
+import dev.postage.report.verdict.account.MethodEvidence;
 import dev.postage.report.verdict.account.MissingTests;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,14 +52,21 @@ public record Account(ReportDocument report) {
     public ReportDocument settled(boolean allChanges) {
         boolean otherLibraries =
                 report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent();
-        ExitPolicy policy = new ExitPolicy(allChanges, !uncheckedModules().isEmpty(), missingTests(), otherLibraries, checkedNothing(), uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()));
-List<String> rules = policy.overruling(report.outcome());
-Optional<ExitCode> code = rules.isEmpty() ? Optional.empty() : Optional.of(ExitCode.NOT_COMPARABLE);
-List<TestSuite> suites = report.suites().stream()
+        ExitPolicy policy = new ExitPolicy(
+                allChanges,
+                !uncheckedModules().isEmpty(),
+                missingTests(),
+                otherLibraries,
+                checkedNothing(),
+                uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()));
+        List<String> rules = policy.overruling(report.outcome());
+        Optional<ExitCode> code = rules.isEmpty() ? Optional.empty() : Optional.of(ExitCode.NOT_COMPARABLE);
+        List<TestSuite> suites = report.suites().stream()
                 .map(suite -> suite.with(
                         suite.label(),
                         code.map(ExitCode::code).orElse(suite.exitCode()),
-                        suite.account().map(own -> own.requiring(policy.requiresAllChanges() && code.isPresent(), rules))))
+                        suite.account()
+                                .map(own -> own.requiring(policy.requiresAllChanges() && code.isPresent(), rules))))
                 .toList();
         return report.with(code.map(ExitCode::code).orElse(report.exitCode()), suites);
     }
@@ -134,7 +140,7 @@ List<TestSuite> suites = report.suites().stream()
     }
 
     /** The changed methods that no {@link MethodEvidence} checks. */
-public List<ChangedCode> uncheckedMethods() {
+    public List<ChangedCode> uncheckedMethods() {
         return withoutRepeats(uncheckedCode());
     }
 
@@ -173,10 +179,10 @@ public List<ChangedCode> uncheckedMethods() {
                                 .map(cause -> cause.code().key().qualifiedName()))
                 .collect(Collectors.toSet());
         MethodEvidence evidence = new MethodEvidence(compared, partial, inScenarios, blamed);
-return methods(method -> !evidence.checks(method.code().key(), checked.contains(method.code())));
-}
+        return methods(method -> !evidence.checks(method.code().key(), checked.contains(method.code())));
+    }
 
-/**
+    /**
      * The {@link #uncheckedMethods} that a reader must hear about. A new method has no earlier cost, so it is enough
      * that it was measured, unless the exit code says otherwise.
      */

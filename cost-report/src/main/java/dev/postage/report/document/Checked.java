@@ -1,19 +1,16 @@
 package dev.postage.report.document;
 
-import java.util.stream.Stream;
-import dev.postage.report.verdict.SuiteGapRules;
-
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.EditedGrowth;
-import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.SuiteAccount;
+import dev.postage.report.verdict.SuiteGapRules;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.account.MissingTests;
@@ -22,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What the check of a suite covered.
@@ -48,7 +46,8 @@ public record Checked(
         Optional<Boolean> incomplete,
         @OmittedIfEmpty List<Acceptance> acceptances,
         @OmittedIfEmpty List<String> uncheckedModules,
-        Optional<MissingTests> missingTests, @OmittedIfEmpty List<String> gapRules) {
+        Optional<MissingTests> missingTests,
+        @OmittedIfEmpty List<String> gapRules) {
     /** The default for JSON without an account. */
     static final Checked UNKNOWN = new Checked(
             true,
@@ -59,9 +58,11 @@ public record Checked(
             false,
             Optional.empty(),
             List.of(),
-            List.of(), Optional.empty(), List.of());
+            List.of(),
+            Optional.empty(),
+            List.of());
 
-/** A row that was not checked. */
+    /** A row that was not checked. */
     public record Row(String name, String descriptor, Unchecked reason, Optional<Growth> growth) {}
 
     /** The {@link EditedGrowth} of a row, with its mean per run in the metric of the worst limit. */
@@ -90,7 +91,8 @@ public record Checked(
         Set<MethodKey> ran = account.changed().isEmpty() ? Set.of() : account.checkedCode(judged.tests());
         Set<MethodKey> measured = account.changed().isEmpty() ? Set.of() : account.measuredCode(judged);
         List<String> gaps = SuiteGapRules.applyingTo(judged, /* saving= */ false);
-return new Checked( account.isConclusive(judged.tests()),
+        return new Checked(
+                account.isConclusive(judged.tests()),
                 judged.reported()
                         .filter(row ->
                                 account.unchecked().containsKey(row.cost().method()))
@@ -106,7 +108,11 @@ return new Checked( account.isConclusive(judged.tests()),
                         .toList(),
                 account.outside(),
                 false,
-                gaps.isEmpty() ? Optional.empty() : Optional.of(true), List.of(), List.of(), Optional.empty(), gaps);
+                gaps.isEmpty() ? Optional.empty() : Optional.of(true),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                gaps);
     }
 
     private static Method method(CodeChange change, Set<MethodKey> ran, Set<MethodKey> measured) {
@@ -122,7 +128,12 @@ return new Checked( account.isConclusive(judged.tests()),
                 absent,
                 changedMethods,
                 outside,
-                allChanges, incomplete, acceptances, uncheckedModules, missingTests, Stream.concat(gapRules.stream(), rules.stream()).distinct().toList() );
+                allChanges,
+                incomplete,
+                acceptances,
+                uncheckedModules,
+                missingTests,
+                Stream.concat(gapRules.stream(), rules.stream()).distinct().toList());
     }
 
     Checked with(List<LargeGrowth> growth, List<Acceptance> causes) {
@@ -135,7 +146,9 @@ return new Checked( account.isConclusive(judged.tests()),
                 required,
                 incomplete,
                 causes,
-                uncheckedModules, missingTests, gapRules);
+                uncheckedModules,
+                missingTests,
+                gapRules);
     }
 
     Checked lacking(List<String> modules, Optional<MissingTests> tests) {
@@ -148,7 +161,9 @@ return new Checked( account.isConclusive(judged.tests()),
                 required,
                 incomplete,
                 acceptances,
-                modules, tests, gapRules);
+                modules,
+                tests,
+                gapRules);
     }
 
     /** Moves the changed methods that are kept. A lambda keeps its line, which tells it from the others. */
@@ -177,6 +192,8 @@ return new Checked( account.isConclusive(judged.tests()),
                 required,
                 incomplete,
                 acceptances,
-                uncheckedModules, missingTests, gapRules);
+                uncheckedModules,
+                missingTests,
+                gapRules);
     }
 }

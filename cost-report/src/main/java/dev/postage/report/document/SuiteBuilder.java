@@ -108,7 +108,9 @@ final class SuiteBuilder {
                         .filter(any ->
                                 cost.row().kind() == RowKind.TEST && cost.row().handsOver()),
                 cost.isSetUp() ? Optional.of(true) : Optional.empty(),
-                test.contributors().stream().map(ChangedCode::of).toList(), test.rule(), Optional.empty());
+                test.contributors().stream().map(ChangedCode::of).toList(),
+                test.rule(),
+                Optional.empty());
     }
 
     /** The most statements that the main code can have repeated. The rest may be fixtures, saved one by one. */

@@ -120,7 +120,9 @@ public record TestSuite(
             Optional<Boolean> continued,
             Optional<Boolean> handsOver,
             Optional<Boolean> setUp,
-            @OmittedIfEmpty List<ChangedCode> contributors, Optional<String> rule, Optional<Boolean> causeOnlyCalls) {
+            @OmittedIfEmpty List<ChangedCode> contributors,
+            Optional<String> rule,
+            Optional<Boolean> causeOnlyCalls) {
 
         /** What it stands for. */
         public RowKind kind() {

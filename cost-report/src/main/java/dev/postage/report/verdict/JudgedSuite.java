@@ -10,7 +10,6 @@ import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.platform.PlatformEffect;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,7 +100,7 @@ public record JudgedSuite(
         return explained(tests.stream().map(recheck).toList(), List.of(), List.of());
     }
 
-    /** The rows that break a default limit, which a second run may clear. */
+    /** The rows that break a default limit. A second run may clear those that do not fail. */
     public List<JudgedTest> suspects() {
         return tests.stream()
                 .filter(test -> test.checks().stream().anyMatch(LimitCheck::breaksDefault))
@@ -163,7 +162,7 @@ public record JudgedSuite(
     }
 
     /** The same if no limit were broken. */
-public ExitCode exitCodeWithinLimits(boolean saving) {
-    return SuiteGapRules.applyingTo(this, saving).isEmpty() ? ExitCode.WITHIN_LIMITS : ExitCode.NOT_COMPARABLE;
-}
+    public ExitCode exitCodeWithinLimits(boolean saving) {
+        return SuiteGapRules.applyingTo(this, saving).isEmpty() ? ExitCode.WITHIN_LIMITS : ExitCode.NOT_COMPARABLE;
+    }
 }

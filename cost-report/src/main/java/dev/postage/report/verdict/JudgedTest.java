@@ -36,7 +36,8 @@ public record JudgedTest(
         List<LimitCheck> checks,
         boolean edited,
         List<CodeChange> contributors,
-        Optional<EditedGrowth> editedGrowth, Optional<String> rule) {
+        Optional<EditedGrowth> editedGrowth,
+        Optional<String> rule) {
 
     /** A test that is not known to have been edited. */
     public JudgedTest(
@@ -194,11 +195,12 @@ public record JudgedTest(
     }
 
     /** The same test with this {@link #rule}. */
-public JudgedTest decidedBy(String name) {
-return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, contributors, editedGrowth, Optional.of(name));
-}
+    public JudgedTest decidedBy(String name) {
+        return new JudgedTest(
+                cost, firstBefore, laterBefore, checks, edited, contributors, editedGrowth, Optional.of(name));
+    }
 
-/** The same test with these contributors. */
+    /** The same test with these contributors. */
     public JudgedTest grownBy(List<CodeChange> changes) {
         return new JudgedTest(cost, firstBefore, laterBefore, checks, edited, changes, editedGrowth, rule);
     }

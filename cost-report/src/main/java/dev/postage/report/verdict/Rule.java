@@ -40,6 +40,9 @@ public final class Rule<C> {
 
     /** The names of those of these rules that apply. */
     public static <C> List<String> applying(List<Rule<C>> rules, C facts) {
-        return rules.stream().filter(rule -> rule.appliesTo(facts)).map(Rule::name).toList();
+        return rules.stream()
+                .filter(rule -> rule.appliesTo(facts))
+                .map(Rule::name)
+                .toList();
     }
 }

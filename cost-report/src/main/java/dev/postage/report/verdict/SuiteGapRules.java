@@ -1,10 +1,10 @@
 package dev.postage.report.verdict;
 
-import java.util.List;
 import dev.postage.report.cost.Phase;
-import java.util.stream.Stream;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.UncountedRuns;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The rules that give a suite exit code 4 although it breaks no limit. */
 public final class SuiteGapRules {
@@ -17,12 +17,14 @@ public final class SuiteGapRules {
                     "nothing compared",
                     "The base has none of a suite's rows, or was counted under other conditions.",
                     it -> it.suite().baseline().isPresent()
-                            && checksOf(it.suite()).allMatch(check -> check.before().isEmpty())),
+                            && checksOf(it.suite())
+                                    .allMatch(check -> check.before().isEmpty())),
             new Rule<>(
                     "undecided row",
                     "A row is over its limit, but there was no second run to rule out chance, or another platform may be the cause.",
                     it -> it.suite().tests().stream().anyMatch(JudgedTest::isUnsettled)
-                            || it.suite().platform().stream().anyMatch(effect -> !effect.unclear().isEmpty())),
+                            || it.suite().platform().stream()
+                                    .anyMatch(effect -> !effect.unclear().isEmpty())),
             new Rule<>(
                     "missing metric",
                     "A limit is on a metric that one side did not count.",

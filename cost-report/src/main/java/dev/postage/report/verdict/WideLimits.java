@@ -28,35 +28,43 @@ public final class WideLimits {
     private static final int PROCESSED_PERCENT = 5;
 
     /** The least growth in objects that gets a notice. */
-private static final int NOTABLE_PERCENT = 1;
+    private static final int NOTABLE_PERCENT = 1;
 
-/** The same if it is less than one object in each run. */
-private static final int NOTABLE_FRACTION_PERCENT = 5;
+    /** The same if it is less than one object in each run. */
+    private static final int NOTABLE_FRACTION_PERCENT = 5;
 
-public static final Rule<RowLimit> ANY_RUN = new Rule<>("any run",
-"One more SQL statement, commit, HTTP call or file sync breaks its limit even if only the first run or a" + " few later ones make it.",
-it -> !inAllRuns(it.row(), it.check()).equals(it.check()));
+    public static final Rule<RowLimit> ANY_RUN = new Rule<>(
+            "any run",
+            "One more SQL statement, commit, HTTP call or file sync breaks its limit even if only the first run or a"
+                    + " few later ones make it.",
+            it -> !inAllRuns(it.row(), it.check()).equals(it.check()));
 
-public static final Rule<RowLimit> ADDED_STEPS = new Rule<>("added steps",
-"Small steps break a limit once they add up with those that were saved since the last large one.",
-it -> sinceAccepted(it.row(), it.check()).breaksDefault());
+    public static final Rule<RowLimit> ADDED_STEPS = new Rule<>(
+            "added steps",
+            "Small steps break a limit once they add up with those that were saved since the last large one.",
+            it -> sinceAccepted(it.row(), it.check()).breaksDefault());
 
-public static final Rule<RowLimit> MEMORY_FOR_SPEED = new Rule<>("memory for speed",
-"Without `--strict`, more objects and bytes are waived if the row saves an instruction for each added byte.",
-it -> buysSpeed(it.row(), it.check()));
+    public static final Rule<RowLimit> MEMORY_FOR_SPEED = new Rule<>(
+            "memory for speed",
+            "Without `--strict`, more objects and bytes are waived if the row saves an instruction for each added byte.",
+            it -> buysSpeed(it.row(), it.check()));
 
-public static final Rule<RowLimit> FEW_BYTES = new Rule<>("few processed bytes",
-"`bytes.processed` may grow by one for each saved instruction, plus " + PROCESSED_PERCENT + " % of the instructions that remain.",
-it -> isOutweighed(it.row(), it.check()));
+    public static final Rule<RowLimit> FEW_BYTES = new Rule<>(
+            "few processed bytes",
+            "`bytes.processed` may grow by one for each saved instruction, plus " + PROCESSED_PERCENT
+                    + " % of the instructions that remain.",
+            it -> isOutweighed(it.row(), it.check()));
 
-public static final Rule<RowLimit> FEW_OBJECTS = new Rule<>("few objects",
-"Without `--strict`, more objects get a notice only from " + NOTABLE_PERCENT + " %, or from " + NOTABLE_FRACTION_PERCENT + " % if that is less than one object for each run.",
-it -> isTrifle(it.check()));
+    public static final Rule<RowLimit> FEW_OBJECTS = new Rule<>(
+            "few objects",
+            "Without `--strict`, more objects get a notice only from " + NOTABLE_PERCENT + " %, or from "
+                    + NOTABLE_FRACTION_PERCENT + " % if that is less than one object for each run.",
+            it -> isTrifle(it.check()));
 
-/** One limit of a row. */
-public record RowLimit(JudgedTest row, LimitCheck check) {}
+    /** One limit of a row. */
+    public record RowLimit(JudgedTest row, LimitCheck check) {}
 
-private WideLimits() {}
+    private WideLimits() {}
 
     /**
      * Checks a row against the wide limits. The user's limits stay, and override them.
@@ -76,8 +84,9 @@ private WideLimits() {}
         AppliedLimits.remainingDefaults(Limit.of(SuiteLimits.failing(strict.cost(), metrics)), given).stream()
                 .filter(limit -> !includesClassLoading(strict, limit.measure()))
                 .map(strict::check)
-.map(check -> applies(ADDED_STEPS, strict, check) ? sinceAccepted(strict, check) : check)
-.map(check -> format.judgedByMethods() && applies(ANY_RUN, strict, check) ? inAllRuns(strict, check) : check)
+                .map(check -> applies(ADDED_STEPS, strict, check) ? sinceAccepted(strict, check) : check)
+                .map(check ->
+                        format.judgedByMethods() && applies(ANY_RUN, strict, check) ? inAllRuns(strict, check) : check)
                 // most rows have no I/O at all
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0
@@ -88,10 +97,12 @@ private WideLimits() {}
         return strict.with(List.copyOf(checks));
     }
 
-    private static boolean applies(Rule<RowLimit> rule, JudgedTest row, LimitCheck check) { return rule.appliesTo(new RowLimit(row, check)); }
+    private static boolean applies(Rule<RowLimit> rule, JudgedTest row, LimitCheck check) {
+        return rule.appliesTo(new RowLimit(row, check));
+    }
 
-/**
- * One more query counts even if the mean of the later runs hides it, because it is in the first run or in a few
+    /**
+     * One more query counts even if the mean of the later runs hides it, because it is in the first run or in a few
      * among many. Returns the check that shows it, or else the given one.
      */
     private static LimitCheck inAllRuns(JudgedTest row, LimitCheck check) {
@@ -147,18 +158,23 @@ private WideLimits() {}
 
     /** Waives the row's strict limits on allocation if it trades memory for speed, so that a gain gets no notice. */
     public static JudgedTest waiveTrade(JudgedTest row) {
-        return row.waivedIf(check -> applies(MEMORY_FOR_SPEED, row, check), Waiver.BUYS_SPEED); }
+        return row.waivedIf(check -> applies(MEMORY_FOR_SPEED, row, check), Waiver.BUYS_SPEED);
+    }
 
-/** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */
-public static JudgedTest withoutTrifles(JudgedTest row) {
-    return row.with(row.checks().stream().filter(check -> !applies(FEW_OBJECTS, row, check)).toList());
-}
+    /** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */
+    public static JudgedTest withoutTrifles(JudgedTest row) {
+        return row.with(row.checks().stream()
+                .filter(check -> !applies(FEW_OBJECTS, row, check))
+                .toList());
+    }
 
-private static boolean isTrifle(LimitCheck check) {
-    if (!check.breaksDefault() || check.limit().measure().id() != Metric.BLOCKS) { return false; }
-    double percent = 100 * (Severity.factor(check.actual(), check.before()).doubleValue() - 1);
-    return percent < (Severity.added(check).doubleValue() < 1 ? NOTABLE_FRACTION_PERCENT : NOTABLE_PERCENT);
-}
+    private static boolean isTrifle(LimitCheck check) {
+        if (!check.breaksDefault() || check.limit().measure().id() != Metric.BLOCKS) {
+            return false;
+        }
+        double percent = 100 * (Severity.factor(check.actual(), check.before()).doubleValue() - 1);
+        return percent < (Severity.added(check).doubleValue() < 1 ? NOTABLE_FRACTION_PERCENT : NOTABLE_PERCENT);
+    }
 
     /** A cache or an index is no regression if it saves an instruction for each byte that it adds. */
     private static boolean buysSpeed(JudgedTest test, LimitCheck check) {
@@ -196,7 +212,12 @@ private static boolean isTrifle(LimitCheck check) {
                         wide.checks().stream().filter(LimitCheck::isDefault),
                         strict.checks().stream().filter(check -> check.waiver().isPresent()))
                 .forEach(check -> defaults.put(check.limit().measure(), check));
-        return wide.rule().or(strict::rule).map(wide::decidedBy).orElse(wide).with( Stream.concat(wide.checks().stream().filter(check -> !check.isDefault()), defaults.values().stream())
+        return wide.rule()
+                .or(strict::rule)
+                .map(wide::decidedBy)
+                .orElse(wide)
+                .with(Stream.concat(
+                                wide.checks().stream().filter(check -> !check.isDefault()), defaults.values().stream())
                         .toList());
     }
 }

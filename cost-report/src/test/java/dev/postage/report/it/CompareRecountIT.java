@@ -56,22 +56,22 @@ final class CompareRecountIT {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {true, false})
-void aSecondRunStartsWithoutTheFilesOfTheFirst(boolean maven) throws Exception {
-    shop.build(maven, "");
-    shop.write("pending.txt", "one order");
-    writeTests("", """
+    @ValueSource(booleans = {true, false})
+    void aSecondRunStartsWithoutTheFilesOfTheFirst(boolean maven) throws Exception {
+        shop.build(maven, "");
+        shop.write("pending.txt", "one order");
+        writeTests("", """
             boolean pending = new java.io.File("pending.txt").delete();
             boolean first = new java.io.File("store/index").mkdirs();
             int rounds = Stock.rounds();
             Stock.count(pending && first ? rounds : 0);
             """);
-    shop.commit();
+        shop.commit();
 
-    assertThat(compareWith(9_000).ends(3).out()).doesNotContain("Could not be counted again");
-}
+        assertThat(compareWith(9_000).ends(3).out()).doesNotContain("Could not be counted again");
+    }
 
-private void writeTests(String members, String body) throws IOException {
+    private void writeTests(String members, String body) throws IOException {
         shop.write("src/test/java/StockTest.java", TESTS.formatted(members, body));
     }
 

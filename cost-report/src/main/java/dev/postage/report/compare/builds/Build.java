@@ -34,7 +34,7 @@ public final class Build {
     private final Cleanup cleanup;
     private final Steps steps;
     private final TestJdks jdks = new TestJdks();
-private final Leftovers leftovers = new Leftovers();
+    private final Leftovers leftovers = new Leftovers();
     private List<Path> changed = List.of();
     private List<Integer> shard = List.of();
     private List<String> renamed = List.of();
@@ -118,7 +118,7 @@ private final Leftovers leftovers = new Leftovers();
      */
     public BuildResult runFirst(TestSelection tests, String step, Sources sources)
             throws LaunchException, IOException, InterruptedException {
-        BuildResult result = run(tests, step, SourceLengths.in(checkout));
+        BuildResult result = run(tests, step, Optional.of(SourceLengths.in(checkout)));
         // both sides must be packaged alike, so the first one decides
         boolean mayNeedMore = first
                 && (!result.unreached().isEmpty()
@@ -136,12 +136,14 @@ private final Leftovers leftovers = new Leftovers();
     }
 
     /** What the tests of all runs so far have written. */
-Leftovers leftovers() { return leftovers; }
+    Leftovers leftovers() {
+        return leftovers;
+    }
 
-/** Runs tests of a commit that {@link #runFirst} has built. */
+    /** Runs tests of a commit that {@link #runFirst} has built. */
     public BuildResult runAgain(TestSelection tests, String step)
             throws LaunchException, IOException, InterruptedException {
-        return run(tests, step, new SourceLengths(Map.of()));
+        return run(tests, step, Optional.empty());
     }
 
     /**
@@ -168,7 +170,7 @@ Leftovers leftovers() { return leftovers; }
         Path attempts = Files.createTempDirectory(exchange.folder(), "attempts");
         Files.move(checkout, attempts.resolve("first"));
         sources.checkOut();
-        BuildResult result = run(tests, step, SourceLengths.in(checkout));
+        BuildResult result = run(tests, step, Optional.of(SourceLengths.in(checkout)));
         if (broken(result) < broken(before)) {
             return result;
         }
@@ -184,9 +186,10 @@ Leftovers leftovers() { return leftovers; }
                 .count();
     }
 
-    private BuildResult run(TestSelection tests, String step, SourceLengths sources)
+    /** @param sources present for the first build of a commit */
+    private BuildResult run(TestSelection tests, String step, Optional<SourceLengths> sources)
             throws LaunchException, IOException, InterruptedException {
-        request(tests);
+        request(tests, sources.isPresent());
         BuildTool tool = isMaven() ? MavenTool.in(folder(), checkout, cleanup) : new GradleTool(folder(), cleanup);
         List<String> words = new ArrayList<>(List.of("-Dpostage.cost=" + tests.costMode()));
         if (tests.kind() != TestSelection.Kind.COST) {
@@ -212,22 +215,23 @@ Leftovers leftovers() { return leftovers; }
                             + " folder inside the project, for example with a property or profile after '--'");
         }
         jdks.learn(facts);
-leftovers.learn(facts);
-        return new BuildReader(tool, checkout, folder(), facts, output, secrets).read(sources.changed());
+        leftovers.learn(facts);
+        return new BuildReader(tool, checkout, folder(), facts, output, secrets)
+                .read(sources.isPresent() ? sources.get().changed() : List.of());
     }
 
-    private void request(TestSelection tests) throws IOException {
+    private void request(TestSelection tests, boolean compiles) throws IOException {
         exchange.reset();
         if (tests.kind() != TestSelection.Kind.NONE) {
             exchange.set("tests", List.of(tests.kind().name().toLowerCase(Locale.ROOT)));
         }
-        exchange.set("modules", tests.modules());
+        exchange.set(compiles ? "only" : "modules", tests.modules());
         exchange.set("classes", tests.classes());
         exchange.set("excluded", tests.excluded());
         exchange.set("changed", changed);
         exchange.set("shard", tests.kind() == TestSelection.Kind.ORDINARY ? shard : List.of());
         exchange.set("renamed", renamed);
-        exchange.set("scenarios", scenarios && tests.modules().isEmpty());
+        exchange.set("scenarios", scenarios && (compiles || tests.modules().isEmpty()));
         exchange.set("whole", extent.whole());
         exchange.set("plain", extent.plain());
         exchange.set("mixed", mixedTimeLimit.map(Duration::toSeconds).stream().toList());

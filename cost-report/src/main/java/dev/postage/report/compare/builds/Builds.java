@@ -24,6 +24,9 @@ public interface Builds {
      */
     List<BuiltModule> build(Commit commit) throws LaunchException, IOException, InterruptedException;
 
+    /** Whether a commit has been built or restored. */
+    boolean isBuilt(Commit commit);
+
     /**
      * Makes a built copy of one commit that has the compiled tests and the test data of another. It is never compiled
      * again, so the caller may edit its class files.

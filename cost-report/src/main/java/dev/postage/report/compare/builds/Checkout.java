@@ -1,11 +1,9 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.compare.tools.FileTree;
-import java.nio.file.LinkOption;
-
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
@@ -14,6 +12,7 @@ import dev.postage.report.launch.LaunchException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +38,7 @@ public final class Checkout implements Builds {
     private final List<Commit> commits = new ArrayList<>();
     private final Set<Commit> mixed = new HashSet<>();
     private final Map<Commit, List<Path>> sources = new HashMap<>();
-private final List<String> notes = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private Optional<Commit> current = Optional.empty();
 
     /**
@@ -111,8 +110,10 @@ private final List<String> notes = new ArrayList<>();
         if (builds.isEmpty()) {
             build.hide(repository.included());
         }
-        if (!first && tests.kind() == TestSelection.Kind.ORDINARY) { restoreFiles(commit); }
-String testing = step + " " + commit.name();
+        if (!first && tests.kind() == TestSelection.Kind.ORDINARY) {
+            restoreFiles(commit);
+        }
+        String testing = step + " " + commit.name();
         steps.step(first ? "building " + commit.name() : testing);
         BuildResult result = first
                 ? build.runFirst(tests, testing, () -> repository.checkOut(commit.hash(), root))
@@ -146,13 +147,17 @@ String testing = step + " " + commit.name();
     public Commit withTestsOf(Commit other, Commit commit) throws LaunchException, IOException, InterruptedException {
         Set<Path> tests = new HashSet<>();
         for (Commit side : List.of(other, commit)) {
-            build(side); restoreFiles(side); for (BuiltModule module : builds.get(side).modules()) {
+            build(side);
+            restoreFiles(side);
+            for (BuiltModule module : builds.get(side).modules()) {
                 tests.addAll(module.folders().ownedByTests());
             }
         }
         Commit mix = new Commit(other.name() + " on the code of " + commit.name(), commit.hash());
-if (mixed.add(mix)) { commits.add(mix); }
-FileTree.delete(aside(mix));
+        if (mixed.add(mix)) {
+            commits.add(mix);
+        }
+        FileTree.delete(aside(mix));
         builds.put(mix, builds.get(commit));
         new MixedCopy(tests.stream()
                         .filter(folder -> folder.startsWith(root))
@@ -163,18 +168,23 @@ FileTree.delete(aside(mix));
     }
 
     /** Undoes what the tests of the current commit have done to its files, which could spare another run its work. */
-private void restoreFiles(Commit commit) throws LaunchException, IOException, InterruptedException {
-    build.leftovers().removeFrom(root, builds.get(commit).modules());
-    List<Path> missing = sources.getOrDefault(commit, List.of()).stream().filter(path -> Files.notExists(path, LinkOption.NOFOLLOW_LINKS)).toList();
-    if (missing.isEmpty()) { return; }
-    try (Cleanup.Held<Path> fresh = repository.checkOut(commit.hash(), root.getParent().resolveSibling("fresh"))) {
-        for (Path path : missing) {
-            FileTree.copyEntry(fresh.value().resolve(root.relativize(path)), path, LinkOption.NOFOLLOW_LINKS);
+    private void restoreFiles(Commit commit) throws LaunchException, IOException, InterruptedException {
+        build.leftovers().removeFrom(root, builds.get(commit).modules());
+        List<Path> missing = sources.getOrDefault(commit, List.of()).stream()
+                .filter(path -> Files.notExists(path, LinkOption.NOFOLLOW_LINKS))
+                .toList();
+        if (missing.isEmpty()) {
+            return;
+        }
+        try (Cleanup.Held<Path> fresh =
+                repository.checkOut(commit.hash(), root.getParent().resolveSibling("fresh"))) {
+            for (Path path : missing) {
+                FileTree.copyEntry(fresh.value().resolve(root.relativize(path)), path, LinkOption.NOFOLLOW_LINKS);
+            }
         }
     }
-}
 
-/** Builds a commit as {@link #build} does, and reads the main code of all its modules, by their names. */
+    /** Builds a commit as {@link #build} does, and reads the main code of all its modules, by their names. */
     public Map<String, List<CompiledClass>> mainCode(Commit commit)
             throws LaunchException, IOException, InterruptedException {
         build(commit);
@@ -202,7 +212,7 @@ private void restoreFiles(Commit commit) throws LaunchException, IOException, In
         return restored;
     }
 
-    /** Whether a commit has been built or restored. */
+    @Override
     public boolean isBuilt(Commit commit) {
         return builds.containsKey(commit);
     }
@@ -237,8 +247,8 @@ private void restoreFiles(Commit commit) throws LaunchException, IOException, In
             commits.add(commit);
             Files.createDirectories(root.getParent());
             repository.checkOut(commit.hash(), root);
-sources.put(commit, Leftovers.pathsIn(root));
-repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
+            sources.put(commit, Leftovers.pathsIn(root));
+            repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
         }
     }
 

@@ -1,19 +1,18 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.compare.tools.FileTree;
 import java.io.IOException;
-
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.nio.file.FileSystemException;
-import java.nio.file.attribute.FileTime;
-import dev.postage.report.compare.tools.FileTree;
-import java.nio.file.Files;
 import java.util.HashMap;
-import java.nio.file.LinkOption;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
 import java.util.Set;
 
 /**

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The tests that one run of a build is asked for. They are always among those that the build itself selects.
  *
  * @param costMode the value of the system property {@code postage.cost}
- * @param modules the folders of modules that an earlier run has built; empty for all that the change can reach
+ * @param modules the folders of the modules to test; empty for all that the change can reach
  * @param classes the test classes to keep; empty for all. Others may run too, as in a suite file
  * @param excluded tests to skip if the build tool can, as {@code package.Class#method}
  * @param agent empty to run the tests as the project does, with its own JDK and JaCoCo

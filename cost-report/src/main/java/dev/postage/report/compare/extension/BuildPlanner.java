@@ -47,7 +47,11 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         }
         session.getRequest().setGoals(goals(session.getGoals(), scenarios));
         selected.forEach(module -> Exchange.report(module, "selected", ""));
-        tested.forEach(module -> module.setContextValue(TESTED, true));
+        tested.stream()
+                .filter(module -> !Exchange.isSet("only")
+                        || Exchange.setting("only")
+                                .contains(Exchange.folderOf(module).toString()))
+                .forEach(module -> module.setContextValue(TESTED, true));
         for (MavenProject module : session.getProjects()) {
             if (!new ModuleReporter(module).buildsInCheckout()) {
                 throw new MavenExecutionException(ModuleReporter.OUTSIDE, module.getFile());

@@ -73,7 +73,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         reportEveryTest(parameters, reports);
         reportTestClasses(module, parameters);
         Exchange.report(module, "reports", reports);
-Exchange.report(module, "testing", System.currentTimeMillis());
+        Exchange.report(module, "testing", System.currentTimeMillis());
         if (Exchange.isSet("agent") && !execution.getGoal().equals("verify")) {
             new CountedJvm(module, parameters).attachAgent();
         }

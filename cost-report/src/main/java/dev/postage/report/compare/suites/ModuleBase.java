@@ -3,6 +3,8 @@ package dev.postage.report.compare.suites;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.Renames;
+import dev.postage.report.cost.code.RewrittenTests;
+import dev.postage.report.cost.code.TestCodeUse;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.verdict.cause.BaseCommit;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,36 +35,48 @@ record ModuleBase(
     }
 
     /** @param name what the report calls the base */
-    static ModuleBase of(
-            String module, String name, SavedSuite saved, Map<String, String> methodCosts, SuiteCost suite) {
+    static ModuleBase of(String module, String name, SavedSuite saved, SavedSuites all, SuiteCost suite) {
         SavedSuite renamed = saved.renamedFor(suite);
         UnaryOperator<String> rename =
                 renamed.details().keySet().equals(saved.details().keySet())
                         ? UnaryOperator.identity()
                         : new Renames(saved.code(), suite.code())::ofRow;
-        Map<String, String> moves = moves(renamed.testNames().keySet(), suite);
+        Map<String, String> moves = moves(renamed.testNames().keySet(), suite, all.testCode());
         UnaryOperator<String> move = row -> moves.getOrDefault(row, row);
         UnaryOperator<String> newName = row -> move.apply(rename.apply(row));
         Map<String, String> costs = new HashMap<>();
-        methodCosts.forEach((row, text) -> costs.put(newName.apply(row), text));
+        all.methodCosts()
+                .rows()
+                .getOrDefault(module, Map.of())
+                .forEach((row, text) -> costs.put(newName.apply(row), text));
         return new ModuleBase(module, Optional.of(renamed.named(name, move)), newName, costs);
     }
 
-    /** Follows a test whose method is gone to its only namesake, in a nested class or with other parameters. */
-    private static Map<String, String> moves(Set<String> before, SuiteCost suite) {
+    /**
+     * Follows a test whose method is gone to its only namesake, in a nested class or with other parameters, or else to the
+     * test that it was {@linkplain RewrittenTests rewritten} into.
+     */
+    private static Map<String, String> moves(Set<String> before, SuiteCost suite, TestCodeUse testCode) {
         Set<String> present =
                 suite.tests().stream().map(BaseCommit::nameOf).collect(Collectors.toCollection(HashSet::new));
-        Map<String, List<String>> added = byPlace(present.stream().filter(row -> !before.contains(row)));
+        Set<String> added = new TreeSet<>(present);
+        added.removeAll(before);
         suite.code().methods().stream()
                 .filter(MethodCode::ofTests)
                 .forEach(method ->
                         present.add(TestCost.nameOf(method.key()) + method.key().descriptor()));
+        Set<String> gone = new TreeSet<>(before);
+        gone.removeAll(present);
+        Map<String, List<String>> namesakes = byPlace(added.stream());
         Map<String, String> moves = new HashMap<>();
-        byPlace(before.stream().filter(row -> !present.contains(row))).forEach((place, gone) -> {
-            if (gone.size() == 1 && added.getOrDefault(place, List.of()).size() == 1) {
-                moves.put(gone.get(0), added.get(place).get(0));
+        byPlace(gone.stream()).forEach((place, rows) -> {
+            if (rows.size() == 1 && namesakes.getOrDefault(place, List.of()).size() == 1) {
+                moves.put(rows.get(0), namesakes.get(place).get(0));
             }
         });
+        gone.removeAll(moves.keySet());
+        moves.values().forEach(added::remove);
+        moves.putAll(RewrittenTests.match(testCode, gone, suite.code(), added));
         return moves;
     }
 

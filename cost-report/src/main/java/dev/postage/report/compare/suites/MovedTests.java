@@ -41,7 +41,8 @@ public final class MovedTests {
                 followed(before.ran()),
                 followed(before.skipped()),
                 followed(before.missing()),
-                before.code(), before.testCode(),
+                before.code(),
+                before.testCode(),
                 before.methodCosts(),
                 before.notes());
     }

@@ -1,27 +1,24 @@
 package dev.postage.report.compare.suites;
 
-import java.net.URL;
-import java.net.URLClassLoader;
-
-import dev.postage.report.cost.code.AllowedTests;
-import java.util.ArrayList;
-import java.util.Collection;
-import dev.postage.report.cost.code.CompiledClass;
-import java.io.InputStream;
-import dev.postage.report.compare.libraries.Jar;
-import dev.postage.report.runs.MethodKey;
-import java.io.UncheckedIOException;
-
 import dev.postage.report.compare.builds.BuiltModule;
+import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.cost.code.AllowedTests;
+import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.code.TestPorter;
-import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.cause.BaseCommit;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +70,7 @@ record OldTests(Set<String> kept, Set<String> gone, boolean lostScenario) {
     /** A build may report a test under the display name of its class, so only the method is compared. */
     private boolean hasMethodOf(ReportedTest test) {
         String method = "." + test.method();
-return Stream.concat(kept.stream(), gone.stream()).anyMatch(name -> name.endsWith(method));
+        return Stream.concat(kept.stream(), gone.stream()).anyMatch(name -> name.endsWith(method));
     }
 
     /**

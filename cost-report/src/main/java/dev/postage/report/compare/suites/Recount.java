@@ -1,222 +1,229 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.cost.code.Edits;
-
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
-import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.account.BackgroundSuspects;
 import dev.postage.report.verdict.cause.Rerun;
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.change.SuiteChanges;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Counts the rows that are about to fail once more, on both sides. Each row takes its result from the cheapest run
- * that can settle it, whatever the other rows need.
- *
- * @param first the working tree's first run
- * @param notes receives a sentence if some rows could not be counted again
+ * Counts all that is about to fail once more, on both sides. Each round is one {@link Experiment} for all the questions
+ * that it can answer, and each row takes its result from the first round that settles it.
  */
-record Recount(SuiteCounter base, SuiteCounter now, SavedSuites before, CountedSuites first, Edits edits, List<String> notes) {
-    /** A test that both build tools can select by its name. */
-    private static final Pattern SELECTABLE = Pattern.compile("([\\w.$]+)\\.([\\w ]+)");
-
-    private static final int MAX_NAMED = 3;
-
-    /** Which tests run again. */
-    private enum Scope {
-        /**
-         * Those of the suspects' classes. That can confirm growth but not clear it, since other tests may prepare it.
-         */
+record Recount(SuiteComparison comparison, Experiment experiment) {
+    /** From the cheapest to the last resort. */
+    private enum Round {
+        /** The suspects' classes. That can confirm growth but not clear it, since other tests may prepare it. */
         CLASSES,
 
-        /** Those that both commits have, so that adding, editing or deleting a test moves no work to another. */
+        /** The base's tests, so that adding, editing or deleting a test moves no work to another. */
+        OLD_TESTS,
+
+        /** The same by leaving tests out, if the base's cannot run on the new code. */
         SHARED_TESTS,
 
         ALL_TESTS
     }
 
     /**
-     * The first verdict on a module.
+     * The rows of a module that are about to fail.
      *
-     * @param suspects the rows to count again
-     * @param settled receives their second counts
+     * @param ofOldTests whether the verdict is on the base's tests on the new code
+     * @param second the rows that have been settled, with their second counts
      */
-    record Case(
-            String module,
-            ModuleJudge judge,
-            JudgedSuite verdict,
-            List<JudgedTest> suspects,
-            Map<MethodKey, JudgedTest> settled) {
-        Case(String module, ModuleJudge judge, JudgedSuite verdict, Predicate<MethodKey> rows) {
-            this(
-                    module,
-                    judge,
-                    verdict,
-                    verdict.suspects().stream()
-                            .filter(row -> rows.test(row.cost().method()))
-                            .toList(),
-                    new HashMap<>());
+    record Question(ModuleVerdict first, List<JudgedTest> rows, boolean ofOldTests, Map<MethodKey, JudgedTest> second) {
+        static Question about(ModuleVerdict first, Predicate<MethodKey> rows, boolean ofOldTests) {
+            List<JudgedTest> suspects = first.verdict().suspects().stream()
+                    .filter(row -> rows.test(row.cost().method()))
+                    .toList();
+            return new Question(first, suspects, ofOldTests, Map.of());
         }
 
-        Stream<JudgedTest> open() {
-            return suspects.stream()
-                    .filter(row -> !settled.containsKey(row.cost().method()));
+        /** No run can settle a test that fails. */
+        List<JudgedTest> open() {
+            return rows.stream()
+                    .filter(row -> !second.containsKey(row.cost().method())
+                            && !row.cost().isFailing())
+                    .toList();
+        }
+
+        JudgedSuite verdict() throws IOException, LimitException {
+            Rerun rerun = new Rerun.OfBothCommits(second);
+            return rows.stream().allMatch(rerun::confirms)
+                    ? first.verdict()
+                    : first.judge().judge(rerun);
+        }
+
+        private Stream<GrowthCause> confirmedCauses() {
+            return first.verdict().causes().stream()
+                    .filter(cause -> cause.tests().stream().anyMatch(new Rerun.OfBothCommits(second)::confirms));
         }
     }
 
-    /** The final verdict on each module. */
-    Map<String, JudgedSuite> settle(List<Case> cases) throws IOException, LimitException, InterruptedException {
-        String reason = "";
-        for (Scope scope : Scope.values()) {
+    /**
+     * All that is asked, with the answers so far.
+     *
+     * @param inBackground the modules in which the background's suspects ran
+     * @param problem why the latest round that failed did so
+     */
+    record Questions(
+            List<Question> ofRows,
+            BackgroundSuspects background,
+            List<ModuleVerdict> inBackground,
+            Optional<String> problem) {}
+
+    Questions settle(Questions asked) throws InterruptedException {
+        Questions questions = asked;
+        for (Round round : Round.values()) {
             try {
-                count(
-                        scope,
-                        cases.stream()
-                                .filter(each -> !due(scope, each).isEmpty())
-                                .toList());
+                questions = play(round, questions);
             } catch (LaunchException | IOException e) {
-                reason = " The reason: " + e.getMessage().replace('\n', ' ');
+                Optional<String> problem = Optional.of(e.getMessage().replace('\n', ' '));
+                questions =
+                        new Questions(questions.ofRows(), questions.background(), questions.inBackground(), problem);
             }
         }
-        addNote(cases.stream().flatMap(Case::open).map(Recount::nameOf).toList(), reason);
-        Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
-        for (Case each : cases) {
-            Rerun rerun = new Rerun.OfBothCommits(each.settled());
-            verdicts.put(
-                    each.module(),
-                    each.suspects().stream().allMatch(rerun::confirms)
-                            ? each.verdict()
-                            : each.judge().judge(rerun));
-        }
-        return verdicts;
+        return questions;
     }
 
-    /** Growth outside the changed code is more often chance, and two ways to confirm it would double its odds. */
-    private List<JudgedTest> due(Scope scope, Case module) {
-        return switch (scope) {
+    private Questions play(Round round, Questions questions) throws LaunchException, IOException, InterruptedException {
+        boolean oldTests = round == Round.OLD_TESTS
+                || (round == Round.CLASSES
+                        && questions.ofRows().stream()
+                                .anyMatch(each -> each.ofOldTests()
+                                        && !due(round, each, true).isEmpty()));
+        List<List<JudgedTest>> due = questions.ofRows().stream()
+                .map(each -> due(round, each, oldTests))
+                .toList();
+        List<ModuleVerdict> modules = new ArrayList<>();
+        IntStream.range(0, due.size())
+                .filter(index -> !due.get(index).isEmpty())
+                .forEach(index -> modules.add(questions.ofRows().get(index).first()));
+        BackgroundSuspects background =
+                questions.background().without(questions.ofRows().stream().flatMap(Question::confirmedCauses));
+        List<ModuleVerdict> inBackground = isDue(round, background, !modules.isEmpty())
+                ? questions.inBackground().stream()
+                        .filter(each -> !oldTests || experiment.hasOldTests(each))
+                        .toList()
+                : List.of();
+        modules.addAll(inBackground);
+        if (modules.isEmpty()) {
+            return questions;
+        }
+        Experiment.Result result =
+                run(round, oldTests, modules, due.stream().flatMap(List::stream).toList());
+        return new Questions(
+                IntStream.range(0, due.size())
+                        .mapToObj(index -> answer(questions.ofRows().get(index), due.get(index), round, result))
+                        .toList(),
+                inBackground.isEmpty()
+                        ? background
+                        : background.after(new BackgroundCosts(comparison.edits())
+                                .workload(inBackground, SavedMethodCosts.of(result.earlier()), result.later())),
+                questions.inBackground(),
+                questions.problem());
+    }
+
+    private List<JudgedTest> due(Round round, Question question, boolean oldTests) {
+        ModuleVerdict first = question.first();
+        List<JudgedTest> open = question.open();
+        if (open.isEmpty() || (oldTests ? !experiment.hasOldTests(first) : question.ofOldTests())) {
+            return List.of();
+        }
+        if (oldTests && !question.ofOldTests()) {
+            // the base's class files have the old constants
+            SuiteChanges changes = first.changes();
+            open = open.stream()
+                    .filter(row -> !changes.isRecompiled(OwnGrowth.of(row)))
+                    .toList();
+        }
+        return switch (round) {
             case CLASSES ->
-                module.open()
-                        .filter(row -> row.cost().row().kind() == RowKind.TEST
-                                || row.cost().isSetUp())
-                        .filter(row -> module.verdict().causes().stream()
-                                .noneMatch(cause ->
-                                        cause.unmeasured().contains(row.cost().method())))
-                        .toList();
-            case SHARED_TESTS ->
-                unshared(module).findAny().isPresent() ? module.open().toList() : List.of();
-            case ALL_TESTS -> module.open().toList();
+                open.stream().filter(row -> canRunAlone(row, first.verdict())).toList();
+            case OLD_TESTS, SHARED_TESTS ->
+                question.ofOldTests() || !unshared(List.of(first), open).isEmpty() ? open : List.of();
+            case ALL_TESTS -> open;
         };
     }
 
-    /** The tests that are new, edited or gone, as {@code package.Class#method} and by their names on both sides. */
-    private Stream<String> unshared(Case module) {
-        Set<String> suspects = module.suspects().stream().map(Recount::nameOf).collect(Collectors.toSet());
-        Map<String, String> different = module.verdict().tests().stream()
-                .filter(row -> row.cost().row().kind() == RowKind.TEST
-                        && (row.runsBefore() == 0 || row.edited())
-                        && !suspects.contains(nameOf(row)))
-                .collect(Collectors.toMap(row -> BaseCommit.nameOf(row.cost()), Recount::nameOf));
-        Stream<String> atBase = Stream.ofNullable(before.baselines().get(module.module()))
-                .flatMap(saved -> saved.testNames().entrySet().stream())
-                .filter(test ->
-                        different.containsKey(module.judge().base().newName().apply(test.getKey())))
-                .map(Map.Entry::getValue);
-        return Stream.of(different.values().stream(), atBase, module.verdict().account().absent().stream())
-                .flatMap(some -> some)
-                .filter(name -> !suspects.contains(name))
-                .distinct()
-                .map(SELECTABLE::matcher)
-                .filter(Matcher::matches)
-                .map(name -> name.group(1) + "#" + name.group(2));
+    /** Growth outside the changed code is more often chance, and two ways to confirm it would double its odds. */
+    private static boolean canRunAlone(JudgedTest row, JudgedSuite verdict) {
+        return (row.cost().row().kind() == RowKind.TEST || row.cost().isSetUp())
+                && verdict.causes().stream()
+                        .noneMatch(
+                                cause -> cause.unmeasured().contains(row.cost().method()));
     }
 
-    private void count(Scope scope, List<Case> cases) throws LaunchException, IOException, InterruptedException {
-        if (cases.isEmpty()) {
-            return;
-        }
-        Set<String> classes = scope == Scope.CLASSES ? classesOf(cases) : Set.of();
-        List<String> excluded = scope == Scope.ALL_TESTS
-                ? List.of()
-                : cases.stream().flatMap(this::unshared).toList();
-        boolean slow = !first.recounted().isEmpty();
-        Map<String, SuiteCost> later =
-                now.recount(cases.stream().map(Case::module).toList(), classes, excluded, slow);
-        Map<String, SuiteCost> earlier = base.recount(
-                cases.stream().map(each -> each.judge().base().module()).toList(), classes, excluded, slow);
-        for (Case each : cases) {
-            SuiteCost atBase = earlier.get(each.judge().base().module());
-            if (later.containsKey(each.module()) && atBase != null && atBase.isComplete()) {
-                settle(scope, each, atBase, later.get(each.module()));
-            }
-        }
+    /** Any test may feed the background, so it needs the same tests of whole modules on both sides. */
+    private static boolean isDue(Round round, BackgroundSuspects background, boolean runsAnyway) {
+        return !background.open().isEmpty()
+                && (background.sameTests()
+                        ? round == Round.ALL_TESTS || (runsAnyway && round != Round.CLASSES)
+                        : round == Round.OLD_TESTS);
     }
 
-    private Set<String> classesOf(List<Case> cases) {
-        return ReportedTest.classesOf(cases.stream()
-                .flatMap(each -> due(Scope.CLASSES, each).stream())
+    private Experiment.Result run(Round round, boolean oldTests, List<ModuleVerdict> modules, List<JudgedTest> rows)
+            throws LaunchException, IOException, InterruptedException {
+        Set<String> classes = ReportedTest.classesOf(rows.stream()
+                .filter(row -> round == Round.CLASSES)
                 .map(row -> new ReportedTest("", row.cost().method().className(), ""))
                 .toList());
-    }
-
-    private void settle(Scope scope, Case module, SuiteCost earlier, SuiteCost later) {
-        if (later.metrics().containsAll(module.verdict().cost().metrics()) && hasNoOtherTests(module, earlier, later)) {
-            SavedSuite saved = SuiteBaseline.of(earlier)
-                    .named("base", module.judge().base().newName());
-            List<JudgedTest> due = due(scope, module);
-            Rerun.OfBothCommits rerun = Rerun.OfBothCommits.of(due, saved.comparable(later), saved, edits.changes());
-            due.stream()
-                    .filter(scope == Scope.CLASSES ? rerun::confirms : rerun::covers)
-                    .map(row -> row.cost().method())
-                    .forEach(row -> module.settled().put(row, rerun.rows().get(row)));
+        Experiment.Tests tests = new Experiment.Tests(modules, classes, Set.of());
+        if (oldTests) {
+            return experiment.runOldTests(tests);
         }
+        return experiment.runInPlace(
+                round == Round.ALL_TESTS ? tests : tests.without(unshared(modules, rows).stream()));
     }
 
-    /** A run with tests that the first did not have says nothing about the first. */
-    private boolean hasNoOtherTests(Case module, SuiteCost earlier, SuiteCost later) {
-        String name = module.module();
-        return ranOnly(earlier, before.baselines().get(name).testNames().values().stream(), before.ran(), name)
-                && ranOnly(
-                        later,
-                        module.verdict().tests().stream().map(Recount::nameOf),
-                        first.outcomes().ran().toList(),
-                        name);
+    private Set<String> unshared(List<ModuleVerdict> modules, List<JudgedTest> suspects) {
+        Set<String> tests = new TreeSet<>();
+        modules.forEach(module -> tests.addAll(module.unsharedTests(comparison.before())));
+        suspects.forEach(row -> tests.remove(TestCost.nameOf(row.cost().method())));
+        return tests;
     }
 
-    private static boolean ranOnly(
-            SuiteCost suite, Stream<String> counted, List<ReportedTest> reported, String module) {
-        Set<String> known = counted.map(TestCost::withoutDynamicName).collect(Collectors.toSet());
-        return suite.tests().stream()
-                .filter(row -> row.row().kind() == RowKind.TEST)
-                .map(row -> TestCost.withoutDynamicName(TestCost.nameOf(row.method())))
-                .allMatch(row -> known.contains(row) || reported.stream().anyMatch(test -> test.includes(module, row)));
-    }
-
-    void addNote(List<String> unsettled, String reason) {
-        if (!unsettled.isEmpty()) {
-            notes.add("Could not be counted again at both commits, so chance was not ruled out: "
-                    + PlainText.abridged(unsettled, "; ", MAX_NAMED, "test") + "." + reason);
+    private Question answer(Question question, List<JudgedTest> due, Round round, Experiment.Result result) {
+        ModuleVerdict first = question.first();
+        SuiteCost earlier = result.earlier().get(first.origin());
+        SuiteCost later = result.later().get(first.module());
+        if (due.isEmpty()
+                || earlier == null
+                || later == null
+                || !later.metrics().containsAll(first.verdict().cost().metrics())
+                || !Stream.of(earlier, later).allMatch(run -> experiment.hasNoOtherTests(first.module(), run))) {
+            return question;
         }
-    }
-
-    private static String nameOf(JudgedTest row) {
-        return TestCost.nameOf(row.cost().method());
+        SavedSuite saved =
+                SuiteBaseline.of(earlier).named("base", first.judge().base().newName());
+        Rerun.OfBothCommits rerun = Rerun.OfBothCommits.of(
+                due, saved.comparable(later), saved, comparison.edits().changes());
+        Map<MethodKey, JudgedTest> second = new HashMap<>(question.second());
+        due.stream()
+                .filter(round == Round.CLASSES ? rerun::confirms : rerun::covers)
+                .map(row -> row.cost().method())
+                .forEach(row -> second.put(row, rerun.rows().get(row)));
+        return new Question(first, question.rows(), question.ofOldTests(), second);
     }
 }

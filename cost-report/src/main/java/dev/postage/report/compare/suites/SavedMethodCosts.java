@@ -47,7 +47,12 @@ public record SavedMethodCosts(
     private static final int FIRST_EVENT = 5;
 
     static SavedMethodCosts of(Map<String, SuiteCost> suites) {
-        List<MethodKey> methods = new ArrayList<>();
+        return of(suites, List.of());
+    }
+
+    /** @param known the methods of another instance, whose rows stay valid with the result's */
+    static SavedMethodCosts of(Map<String, SuiteCost> suites, List<MethodKey> known) {
+        List<MethodKey> methods = new ArrayList<>(known);
         Map<MethodName, Integer> indexes = new HashMap<>();
         ToIntFunction<InclusiveCost> index = cost -> indexes.computeIfAbsent(cost.method(), any -> {
             methods.add(MethodCost.keyOf(cost));

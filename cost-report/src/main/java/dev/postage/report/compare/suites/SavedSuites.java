@@ -1,19 +1,18 @@
 package dev.postage.report.compare.suites;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.cost.code.TestCodeUse;
-
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.cost.code.BuiltCode;
+import dev.postage.report.cost.code.TestCodeUse;
+import dev.postage.report.cost.suite.SuiteCost;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +34,9 @@ public record SavedSuites(
         List<ReportedTest> ran,
         List<ReportedTest> skipped,
         List<ReportedTest> missing,
-        BuiltCode code, TestCodeUse testCode, SavedMethodCosts methodCosts,
+        BuiltCode code,
+        TestCodeUse testCode,
+        SavedMethodCosts methodCosts,
         List<String> notes) {
 
     /** Turns counts into baselines. */
@@ -58,7 +59,9 @@ public record SavedSuites(
                 counted.outcomes().ran().toList(),
                 List.copyOf(counted.outcomes().skipped()),
                 counted.missing(),
-                BuiltCode.of(counted.classes()), TestCodeUse.of(counted.suites().values().stream().map(SuiteCost::code).toList()),
+                BuiltCode.of(counted.classes()),
+                TestCodeUse.of(
+                        counted.suites().values().stream().map(SuiteCost::code).toList()),
                 SavedMethodCosts.of(counted.suites()),
                 counted.build().adjustments().notes());
     }
@@ -71,7 +74,26 @@ public record SavedSuites(
                 all.computeIfAbsent(module, name -> SuiteBaseline.of(suite.withTests(List.of())));
             }
         });
-        return new SavedSuites(all, troubles, failing, unfinished, ran, skipped, missing, code, testCode, methodCosts, notes);
+        return new SavedSuites(
+                all, troubles, failing, unfinished, ran, skipped, missing, code, testCode, methodCosts, notes);
+    }
+
+    /** The same with only the counts of a further run, whose table of methods extends this one's. */
+    SavedSuites recounted(Map<String, SuiteCost> suites) {
+        Map<String, SavedSuite> again = new TreeMap<>();
+        suites.forEach((module, suite) -> again.put(module, SuiteBaseline.of(suite)));
+        return new SavedSuites(
+                again,
+                troubles,
+                failing,
+                unfinished,
+                ran,
+                skipped,
+                missing,
+                code,
+                testCode,
+                SavedMethodCosts.of(suites, methodCosts.methods()),
+                notes);
     }
 
     /** Without the modules that another build has skipped. */
@@ -93,7 +115,8 @@ public record SavedSuites(
                 reached.apply(ran),
                 reached.apply(skipped),
                 reached.apply(missing),
-                new BuiltCode(built), testCode,
+                new BuiltCode(built),
+                testCode,
                 methodCosts,
                 notes);
     }

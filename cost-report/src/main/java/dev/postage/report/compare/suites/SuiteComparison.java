@@ -6,11 +6,8 @@ import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.text.PlainText;
-import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.JudgedSuite;
@@ -19,16 +16,14 @@ import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.account.MissingTests;
 import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.BaseCommit;
-import dev.postage.report.verdict.cause.Rerun;
-import dev.postage.report.verdict.suite.SameTestVerdict;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,8 +44,6 @@ public record SuiteComparison(
         List<String> limits,
         boolean strict) {
 
-    private static final int MAX_NAMED = 3;
-
     /**
      * Adds one report for each module with tests, and one for each test or module that has begun to fail.
      *
@@ -60,67 +53,19 @@ public record SuiteComparison(
      */
     public List<MethodWorkload> addTo(Findings findings, SuiteCounter earlier, SuiteCounter later)
             throws IOException, LimitException, InterruptedException {
-        List<Recount.Case> first = new ArrayList<>();
+        List<ModuleVerdict> first = new ArrayList<>();
         for (Map.Entry<String, SuiteCost> suite : now.suites().entrySet()) {
-            ModuleJudge judge = judgeOf(
-                    suite.getKey(),
-                    suite.getValue(),
-                    suite.getValue().code().files().testsFrom(unchangedFiles));
-            first.add(new Recount.Case(suite.getKey(), judge, judge.judge(new Rerun.NotTried()), row -> true));
+            Set<String> sameSource = suite.getValue().code().files().testsFrom(unchangedFiles);
+            first.add(ModuleVerdict.of(suite.getKey(), judgeOf(suite.getKey(), before, suite.getValue(), sameSource)));
         }
-        Recount recount = new Recount(earlier, later, before, now, edits, findings.notes());
-        SameTestTrial trial = new SameTestTrial(this, recount, findings.background());
-        Map<String, JudgedSuite> verdicts = settle(first, trial.run(first), recount, findings);
-        MethodWorkload background = new BackgroundComparison(this, recount, trial).compare(first, verdicts);
-        addChangedMethods(verdicts);
-        verdicts.forEach((module, verdict) -> findings.put(label(module), report(module, verdict)));
-        newFailures().forEach(findings::put);
-        Map<String, ModuleBase> bases = first.stream()
-                .collect(Collectors.toMap(
-                        Recount.Case::module, each -> each.judge().base()));
-        return List.of(before.methodCosts().comparedWith(verdicts, bases, edits), background);
-    }
-
-    /** An edited test is decided by its version at the base, and any other suspect by counting it again. */
-    private Map<String, JudgedSuite> settle(
-            List<Recount.Case> first, Map<String, SameTestVerdict> trials, Recount recount, Findings findings)
-            throws IOException, LimitException, InterruptedException {
-
-        Map<String, JudgedSuite> verdicts = recount.settle(first.stream()
-                .map(each -> trials.containsKey(each.module())
-                        ? new Recount.Case(
-                                each.module(),
-                                each.judge(),
-                                each.verdict(),
-                                Predicate.not(trials.get(each.module()).decided()::contains))
-                        : each)
-                .toList());
-        trials.forEach((module, trial) -> verdicts.put(module, trial.applyTo(verdicts.get(module))));
-        List<String> decided = trials.values().stream()
-                .flatMap(trial -> trial.decided().stream())
-                .map(TestCost::nameOf)
-                .map(ShortNames::withoutPackage)
-                .sorted()
-                .toList();
-        if (!decided.isEmpty()) {
-            boolean fails = trials.keySet().stream()
-                    .anyMatch(module -> !verdicts.get(module).suspects().isEmpty());
-            (fails ? findings.notes() : findings.background())
-                    .add("Tests were edited, so their version at " + base + " was counted on both sides: "
-                            + PlainText.abridged(decided, "; ", MAX_NAMED, "test") + ".");
-        }
-        List<String> open = verdicts.values().stream()
-                .flatMap(verdict -> verdict.tests().stream())
-                .filter(row -> row.editedGrowth().isPresent())
-                .map(row -> ShortNames.withoutPackage(TestCost.nameOf(row.cost().method())))
-                .toList();
-        if (!open.isEmpty()) {
-            findings.notes()
-                    .add("The tests of " + base
-                            + " cannot decide this, because they do not run on the new code, or miss its new work: "
-                            + PlainText.abridged(open, "; ", 1, "test") + ".");
-        }
-        return verdicts;
+        Map<String, ReportDocument> failures = newFailures();
+        OpenQuestions.Settled settled = new OpenQuestions(
+                        this, first, new Experiment(earlier, later, this, first), failures.isEmpty())
+                .settle(findings);
+        withChangedMethods(settled.verdicts())
+                .forEach((module, verdict) -> findings.put(label(module), report(module, verdict)));
+        failures.forEach(findings::put);
+        return settled.workloads();
     }
 
     private ReportDocument report(String module, JudgedSuite verdict) {
@@ -134,14 +79,20 @@ public record SuiteComparison(
                 MissingTests.accountFor(row -> missing.stream().anyMatch(test -> test.includes(module, row)), verdict);
         boolean lostJvm = !verdict.cost().unfinishedFiles().isEmpty()
                 || now.missing().stream().anyMatch(test -> test.module().equals(module) && test.isWholeClass());
+        boolean leftOutAtBoth = !lostJvm
+                && missing.stream()
+                        .allMatch(test -> before.missing().contains(test)
+                                && verdict.cost().leftOut().keySet().stream()
+                                        .anyMatch(row -> test.isRunOf(module, row)));
         List<String> names =
                 missing.stream().map(ReportedTest::label).distinct().sorted().toList();
-        return new Account(ReportDocument.of(accounted, false))
-                .lacking(MissingTests.of(names, accounted, edits.changes(), lostJvm));
+        MissingTests tests = MissingTests.of(names, accounted, edits.changes(), lostJvm, leftOutAtBoth);
+        return new Account(ReportDocument.of(accounted, false)).lacking(tests);
     }
 
     /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */
-    private void addChangedMethods(Map<String, JudgedSuite> verdicts) {
+    private Map<String, JudgedSuite> withChangedMethods(Map<String, JudgedSuite> settled) {
+        Map<String, JudgedSuite> verdicts = new LinkedHashMap<>(settled);
         List<CodeChange> changed =
                 SuiteBooks.withoutStartup(edits.changes(), now.suites().values());
         String first = verdicts.keySet().stream().findFirst().orElse("");
@@ -154,6 +105,7 @@ public record SuiteComparison(
                             .filter(change -> module.equals(first) || checked.contains(change.key()))
                             .toList()));
         });
+        return verdicts;
     }
 
     /** The root's usual label must not replace a module of the same name. */
@@ -180,27 +132,30 @@ public record SuiteComparison(
         return reports;
     }
 
-    /** @param sameSource as in {@link BaseCommit} */
-    ModuleJudge judgeOf(String module, SuiteCost suite, Set<String> sameSource) {
+    /**
+     * @param earlier the counts of the base to compare with
+     * @param sameSource as in {@link BaseCommit}
+     */
+    ModuleJudge judgeOf(String module, SavedSuites earlier, SuiteCost suite, Set<String> sameSource) {
         String origin = moved.origin(module);
-        ModuleBase earlier = before.baselines().containsKey(module)
+        ModuleBase counts = earlier.baselines().containsKey(module)
                 ? ModuleBase.of(
                         origin,
                         Baselines.isName(base) ? base : "base",
-                        before.baselines().get(module),
-                        before.methodCosts().rows().getOrDefault(origin, Map.of()),
+                        earlier.baselines().get(module),
+                        earlier,
                         suite)
                 : ModuleBase.none(origin);
         Predicate<MethodKey> then = among(before.unfinished(), module);
         BaseCommit commit = new BaseCommit(
                 base,
-                before.methodCosts().rowsOf(earlier.methodCosts(), edits),
+                earlier.methodCosts().rowsOf(counts.methodCosts(), edits),
                 then,
                 then.or(among(now.unfinished(), module))
                         .or(row -> before.troubles().containsKey(module)),
                 edits.methods(),
                 sameSource);
-        return new ModuleJudge(suite, earlier, commit, limits, strict);
+        return new ModuleJudge(suite, counts, commit, limits, strict);
     }
 
     private static Predicate<MethodKey> among(List<ReportedTest> tests, String module) {

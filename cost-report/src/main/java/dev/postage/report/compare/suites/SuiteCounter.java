@@ -2,7 +2,6 @@ package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.Builds;
-import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.builds.TestSelection;
 import dev.postage.report.compare.git.Commit;
@@ -108,18 +107,15 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
     }
 
     /**
-     * Runs some tests once more, and returns the costs of those that finished, by module.
+     * Runs some tests of the modules in these folders, and returns the costs of those that finished, by module. The same
+     * run builds the commit if necessary.
      *
      * @param classes as in {@link TestSelection}, like {@code excluded}
      * @throws LaunchException if the commit does not build, or the tests of a module break down
      */
     Map<String, SuiteCost> recount(
-            Collection<String> modules, Collection<String> classes, Collection<String> excluded, boolean longTimeouts)
+            List<Path> folders, Collection<String> classes, Collection<String> excluded, boolean longTimeouts)
             throws LaunchException, IOException, InterruptedException {
-        List<Path> folders = builds.build(commit).stream()
-                .filter(module -> modules.contains(module.name()))
-                .map(BuiltModule::folder)
-                .toList();
         if (folders.isEmpty()) {
             return Map.of();
         }

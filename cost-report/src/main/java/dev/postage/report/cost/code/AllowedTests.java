@@ -1,18 +1,18 @@
 package dev.postage.report.cost.code;
 
 import java.util.ArrayList;
-import org.objectweb.asm.tree.ClassNode;
 import java.util.Collection;
-import java.util.stream.Collectors;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.Opcodes;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * The part of a module's old test code that may run on today's main code. Its class files enforce that, since not every
@@ -68,9 +68,8 @@ public record AllowedTests(TestCodeUse base, Set<String> kept, Set<String> gone)
                 .map(type -> type.name)
                 .collect(Collectors.toSet());
         for (ClassNode type : classes) {
-            boolean helper = base.ran(nameOf(type))
-                    && !testClasses.contains(type.name)
-                    && !TEST_BODY.equals(type.superName);
+            boolean helper =
+                    base.ran(nameOf(type)) && !testClasses.contains(type.name) && !TEST_BODY.equals(type.superName);
             type.methods.stream()
                     .filter(method -> !helper && !base.ran(nameOf(type), method.name))
                     .filter(method -> (method.access & Opcodes.ACC_SYNTHETIC) == 0 && method.instructions.size() > 0)
@@ -95,9 +94,11 @@ public record AllowedTests(TestCodeUse base, Set<String> kept, Set<String> gone)
 
     /** Overrides the refused tests that a class still inherits; false if it has one that cannot be overridden. */
     private static boolean hide(List<MethodNode> tests, ClassNode type, TestHierarchy hierarchy) {
-        for (ClassNode owner :
-                isAbstract(type) ? List.<ClassNode>of() : hierarchy.lineage(type.name).toList()) {
-            for (MethodNode test : tests.stream().filter(owner.methods::contains).toList()) {
+        for (ClassNode owner : isAbstract(type)
+                ? List.<ClassNode>of()
+                : hierarchy.lineage(type.name).toList()) {
+            for (MethodNode test :
+                    tests.stream().filter(owner.methods::contains).toList()) {
                 if (!canOverride(type, owner, test)) {
                     return false;
                 }

@@ -11,8 +11,10 @@ import java.util.TreeSet;
  *
  * @param executed the methods that ran, for each test class that was loaded
  * @param idle the other methods, for each test class that was compiled
+ * @param calls what each of their methods calls, for finding {@link RewrittenTests}
  */
-public record TestCodeUse(Map<String, Set<String>> executed, Map<String, Set<String>> idle) {
+public record TestCodeUse(
+        Map<String, Set<String>> executed, Map<String, Set<String>> idle, Map<String, Set<String>> calls) {
     /** Adds up the modules of a build, whose tests may use each other's classes. */
     public static TestCodeUse of(Collection<ProjectCode> modules) {
         Map<String, Set<String>> executed = new TreeMap<>();
@@ -33,7 +35,9 @@ public record TestCodeUse(Map<String, Set<String>> executed, Map<String, Set<Str
                         !executed.getOrDefault(method.className(), Set.of()).contains(method.name()))
                 .forEach(method -> idle.computeIfAbsent(method.className(), any -> new TreeSet<>())
                         .add(method.name()));
-        return new TestCodeUse(executed, idle);
+        Map<String, Set<String>> calls = new TreeMap<>();
+        modules.stream().map(RewrittenTests::callsByMethod).forEach(calls::putAll);
+        return new TestCodeUse(executed, idle, calls);
     }
 
     /** Whether the build compiled a test, but ran neither that method nor, if it is inherited, any of its class. */

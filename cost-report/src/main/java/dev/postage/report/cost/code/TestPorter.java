@@ -1,23 +1,17 @@
 package dev.postage.report.cost.code;
 
-import java.util.function.Function;
-import java.util.Optional;
-
 import dev.postage.report.runs.MethodKey;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -94,5 +88,4 @@ public record TestPorter(Edits edits, Set<MethodKey> executed, Function<String, 
     private static String shape(MethodKey method) {
         return method.descriptor().replaceAll("L[^;]+;", "L");
     }
-
-    }
+}

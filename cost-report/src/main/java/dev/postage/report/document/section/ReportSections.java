@@ -105,7 +105,7 @@ public final class ReportSections {
         sections.add(AccountNotes.details(
                 report, verbosity.allTests() || verbosity.verbose() ? Prominence.FINDING : Prominence.BREAKDOWN));
         sections.add(RuleSection.of(report, verbosity));
-sections.addAll(StatementChanges.sections(report));
+        sections.addAll(StatementChanges.sections(report));
         sections.add(UpgradeSections.background(report));
         sections.addAll(AcceptSections.of(report));
         if (passed && !tested.isEmpty()) {

@@ -1,11 +1,10 @@
 package dev.postage.report.measure.suite;
 
-import dev.postage.report.cost.code.ChangedMethods;
-
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Renewal;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cost.code.ChangedMethods;
 import dev.postage.report.cost.code.CodeDiff;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -67,8 +66,9 @@ public record SuiteGate(
             requireSameCode(suite, rerun.get());
         }
         Optional<SavedSuite> recorded = baselineFor(suite);
-        Rerun second = recorded.flatMap(saved -> rerun.map(again -> Rerun.of(saved.comparable(again), ChangedMethods.between(saved.code(), suite.code()))))
-.orElse(new Rerun.NotTried());
+        Rerun second = recorded.flatMap(saved -> rerun.map(
+                        again -> Rerun.of(saved.comparable(again), ChangedMethods.between(saved.code(), suite.code()))))
+                .orElse(new Rerun.NotTried());
         return judge(suite, recorded, second, Base.SAVED);
     }
 

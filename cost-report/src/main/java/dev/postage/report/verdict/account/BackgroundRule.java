@@ -1,14 +1,13 @@
 package dev.postage.report.verdict.account;
 
-import dev.postage.report.verdict.cause.CostPerCall;
-import dev.postage.report.cost.MetricId;
-import dev.postage.report.verdict.Rule;
-
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.cause.CostPerCall;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -25,14 +24,18 @@ public final class BackgroundRule {
 
     private static final long MIN_ADDED_IN_ALL = 1_000_000;
 
-    public static final Rule<Doubled> RULE = new Rule<>("background method",
-"A doubled method on background threads fails if that repeats over at least " + MIN_CALLS + " calls, and adds a query, " + MIN_ADDED + " instructions for each call, or " + MIN_ADDED_IN_ALL + " in all (" + MIN_ADDED_IN_LOOP + " in a polling loop).",
-it -> Math.min(it.before().calls(), it.after().calls()) >= MIN_CALLS && (it.strict() || !(it.metric() instanceof Metric) || isLarge(it.before(), it.after())));
+    public static final Rule<Doubled> RULE = new Rule<>(
+            "background method",
+            "A doubled method on background threads fails if that repeats over at least " + MIN_CALLS
+                    + " calls, and adds a query, " + MIN_ADDED + " instructions for each call, or " + MIN_ADDED_IN_ALL
+                    + " in all (" + MIN_ADDED_IN_LOOP + " in a polling loop).",
+            it -> Math.min(it.before().calls(), it.after().calls()) >= MIN_CALLS
+                    && (it.strict() || !(it.metric() instanceof Metric) || isLarge(it.before(), it.after())));
 
-/** A method that has doubled in a metric. */
-public record Doubled(MethodCost before, MethodCost after, MetricId metric, boolean strict) {}
+    /** A method that has doubled in a metric. */
+    public record Doubled(MethodCost before, MethodCost after, MetricId metric, boolean strict) {}
 
-private BackgroundRule() {}
+    private BackgroundRule() {}
 
     /**
      * The methods that fail if their growth repeats.
@@ -42,7 +45,10 @@ private BackgroundRule() {}
     public static Set<MethodKey> suspects(MethodWorkload work, boolean strict) {
         DoublingRule rule = new DoublingRule(work);
         return work.after().keySet().stream()
-                .filter(method -> rule.doubled(method).stream().map(metric -> new Doubled(work.before(method), work.after(method), metric, strict)).anyMatch(RULE::appliesTo)).collect(Collectors.toSet());
+                .filter(method -> rule.doubled(method).stream()
+                        .map(metric -> new Doubled(work.before(method), work.after(method), metric, strict))
+                        .anyMatch(RULE::appliesTo))
+                .collect(Collectors.toSet());
     }
 
     private static boolean isLarge(MethodCost before, MethodCost after) {
@@ -54,6 +60,6 @@ private BackgroundRule() {}
 
     private static long perCall(MethodCost cost) {
         long judged = cost.total().instructions() - cost.total().extra(InclusiveCost.INCIDENTAL);
-return new CostPerCall((double) judged, (double) cost.calls()).mean();
+        return new CostPerCall((double) judged, (double) cost.calls()).mean();
     }
 }

@@ -1,14 +1,13 @@
 package dev.postage.report.verdict.account;
 
-import dev.postage.report.verdict.cause.CostPerCall;
-import dev.postage.report.verdict.Rule;
-import dev.postage.report.verdict.cause.Shares;
-
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.cause.CostPerCall;
+import dev.postage.report.verdict.cause.Shares;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,17 +24,21 @@ public final class DoublingRule {
 
     private static final int FACTOR = 2;
 
-/** A method whose price moves by less is merely called more often. */
-private static final double SAME_PRICE = 0.1;
+    /** A method whose price moves by less is merely called more often. */
+    private static final double SAME_PRICE = 0.1;
 
-public static final Rule<Growth> RULE = new Rule<>("doubled method",
-"A changed method gets a notice, and fails with `--strict`, if it costs " + FACTOR + " times as much, by at least " + MIN_INSTRUCTIONS + " instructions, " + MIN_OBJECTS + " objects or one query for each call.",
-it -> !it.rule().tookOverWork(it.method(), it.metric()) && !it.rule().isDueToCallee(it.method(), it.metric()));
+    public static final Rule<Growth> RULE = new Rule<>(
+            "doubled method",
+            "A changed method gets a notice, and fails with `--strict`, if it costs " + FACTOR
+                    + " times as much, by at least " + MIN_INSTRUCTIONS + " instructions, " + MIN_OBJECTS
+                    + " objects or one query for each call.",
+            it -> !it.rule().tookOverWork(it.method(), it.metric())
+                    && !it.rule().isDueToCallee(it.method(), it.metric()));
 
-/** A method whose cost has doubled in a metric, which another changed method may explain. */
-public record Growth(DoublingRule rule, MethodKey method, MetricId metric) {}
+    /** A method whose cost has doubled in a metric, which another changed method may explain. */
+    public record Growth(DoublingRule rule, MethodKey method, MetricId metric) {}
 
-private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow();
+    private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow();
 
     private final MethodWorkload work;
 
@@ -93,9 +96,12 @@ private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow
         long old = metric.of(before.total());
         long now = metric.of(after.total());
         CostPerCall earlier = new CostPerCall((double) old, (double) before.calls());
-CostPerCall later = new CostPerCall((double) now, (double) after.calls());
-boolean otherPrice = work.isBackground() ? !earlier.exceeds(later, 1.0 / FACTOR) : later.exceeds(earlier, 1 + SAME_PRICE) || earlier.exceeds(later, 1 / (1 - SAME_PRICE));
-return before.calls() > 0 && now >= FACTOR * old && now - old >= floor * before.calls() && otherPrice ? Optional.of(metric)
+        CostPerCall later = new CostPerCall((double) now, (double) after.calls());
+        boolean otherPrice = work.isBackground()
+                ? !earlier.exceeds(later, 1.0 / FACTOR)
+                : later.exceeds(earlier, 1 + SAME_PRICE) || earlier.exceeds(later, 1 / (1 - SAME_PRICE));
+        return before.calls() > 0 && now >= FACTOR * old && now - old >= floor * before.calls() && otherPrice
+                ? Optional.of(metric)
                 : Optional.empty();
     }
 

@@ -1,12 +1,10 @@
 package dev.postage.report.verdict.account;
 
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.verdict.Rule;
-import java.util.Set;
-
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Rule;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,16 +18,33 @@ import java.util.stream.Stream;
  * @param uncheckedMethods the changed methods that were not checked
  */
 public record ExitPolicy(
-        boolean allChanges, boolean lacksModules, List<MissingTests> missingTests, boolean otherLibraries, boolean checkedNothing, Set<MethodKey> uncheckedMethods) {
-    private static final Rule<ExitPolicy> MISSING_TESTS = new Rule<>("missing tests",
-            "A passing test has no counts, and a library or code that it may have run has changed.",
-            it -> it.missingTests.stream().anyMatch(tests -> tests.mayHaveRunChange() || it.otherLibraries));
+        boolean allChanges,
+        boolean lacksModules,
+        List<MissingTests> missingTests,
+        boolean otherLibraries,
+        boolean checkedNothing,
+        Set<MethodKey> uncheckedMethods) {
+    static final Rule<ExitPolicy> MISSING_TESTS = new Rule<>(
+            "missing tests",
+            "A passing test has no counts, and a library or code that it may have run has changed, unless it was left"
+                    + " out at both commits and other tests check those methods.",
+            it -> it.missingTests.stream()
+                    .anyMatch(tests -> tests.mayHideGrowth(it.uncheckedMethods, it.otherLibraries)));
 
     /** The rules that give a report exit code 4 although it breaks no limit. */
     public static final List<Rule<ExitPolicy>> RULES = List.of(
-            new Rule<>("nothing checked", "No row has a result, as when every test is new, failing or edited beside a changed method.", ExitPolicy::checkedNothing),
-            new Rule<>("required", "You passed `--require-checked`, and a changed method was not checked.", it -> it.allChanges && !it.uncheckedMethods.isEmpty()),
-            new Rule<>("missing module", "A module could not be built or tested, and a library has changed or a changed method was not checked.", it -> it.lacksModules && (it.otherLibraries || !it.uncheckedMethods.isEmpty())),
+            new Rule<>(
+                    "nothing checked",
+                    "No row has a result, as when every test is new, failing or edited beside a changed method.",
+                    ExitPolicy::checkedNothing),
+            new Rule<>(
+                    "required",
+                    "You passed `--require-checked`, and a changed method was not checked.",
+                    it -> it.allChanges && !it.uncheckedMethods.isEmpty()),
+            new Rule<>(
+                    "missing module",
+                    "A module could not be built or tested, and a library has changed or a changed method was not checked.",
+                    it -> it.lacksModules && (it.otherLibraries || !it.uncheckedMethods.isEmpty())),
             MISSING_TESTS);
 
     /** Whether a changed method that was not checked keeps the report from passing. */

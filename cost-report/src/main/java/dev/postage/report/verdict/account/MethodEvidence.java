@@ -12,7 +12,8 @@ import java.util.Set;
  * @param inScenarios those that a checked scenario lists
  * @param blamed the {@linkplain MethodKey#qualifiedName names} of those that were measured as a cause
  */
-public record MethodEvidence(Set<MethodKey> compared, Set<MethodKey> partial, Set<MethodKey> inScenarios, Set<String> blamed) {
+public record MethodEvidence(
+        Set<MethodKey> compared, Set<MethodKey> partial, Set<MethodKey> inScenarios, Set<String> blamed) {
     /** @param inSuite whether the checked rows of any one suite did most of that suite's work in it */
     public boolean checks(MethodKey method, boolean inSuite) {
         return (inSuite && !partial.contains(method))

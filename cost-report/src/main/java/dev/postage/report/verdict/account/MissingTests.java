@@ -9,9 +9,12 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.Unchecked;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -19,30 +22,39 @@ import java.util.function.Predicate;
  *
  * @param names at least one
  * @param mayHaveRunChange whether they keep the comparison from passing
+ * @param leftOutAtBoth present if the agent left all of them out at both commits, as after a stack overflow: the changed
+ *     methods that they may have run, which other tests then have to check
  */
-public record MissingTests(List<String> names, boolean mayHaveRunChange) {
-
+public record MissingTests(List<String> names, boolean mayHaveRunChange, Optional<List<MethodKey>> leftOutAtBoth) {
     /**
      * Tests have run no changed code if all of that ran in the compared rows.
      *
      * @param suite {@linkplain #accountFor accounts for} the tests
      * @param changes those of all modules
      * @param lostJvm whether nothing is known about one of today's JVMs
+     * @param old whether the agent left the tests out at both commits
      */
-    public static MissingTests of(List<String> names, JudgedSuite suite, List<CodeChange> changes, boolean lostJvm) {
+    public static MissingTests of(
+            List<String> names, JudgedSuite suite, List<CodeChange> changes, boolean lostJvm, boolean old) {
         Map<MethodKey, Counts> inRows = SuiteCost.methodCosts(suite.tests().stream()
                 .map(JudgedTest::cost)
                 .filter(row -> suite.account().unchecked().get(row.method()) != Unchecked.UNCOUNTED)
                 .toList());
         Map<MethodKey, Long> executed = suite.cost().code().executed();
-        return new MissingTests(
-                names,
-                changes.stream()
-                        .map(CodeChange::key)
-                        .anyMatch(method -> lostJvm
-                                || executed.getOrDefault(method, 0L)
-                                        > inRows.getOrDefault(method, Counts.ZERO)
-                                                .instructions()));
+        List<MethodKey> ran = changes.stream()
+                .map(CodeChange::key)
+                .filter(method -> lostJvm
+                        || executed.getOrDefault(method, 0L)
+                                > inRows.getOrDefault(method, Counts.ZERO).instructions())
+                .toList();
+        return new MissingTests(names, !old && !ran.isEmpty(), old ? Optional.of(ran) : Optional.empty());
+    }
+
+    /** Whether they could hide growth, given what else is known about the change. */
+    boolean mayHideGrowth(Set<MethodKey> uncheckedMethods, boolean otherLibraries) {
+        return leftOutAtBoth
+                .map(ran -> !Collections.disjoint(ran, uncheckedMethods))
+                .orElse(mayHaveRunChange || otherLibraries);
     }
 
     /** The same suite, in which the rows with these names are neither new nor absent. */
@@ -52,13 +64,19 @@ public record MissingTests(List<String> names, boolean mayHaveRunChange) {
         unchecked.replaceAll((row, reason) ->
                 reason == Unchecked.NEW && missing.test(TestCost.nameOf(row)) ? Unchecked.UNCOUNTED : reason);
         List<String> absent = account.absent().stream().filter(missing.negate()).toList();
-        return suite.with(new SuiteAccount(
-                unchecked,
-                account.tolerated(),
-                absent,
-                account.changed(),
-                account.outside(),
-                account.inBackground(),
-                account.needsMostWork()));
+        List<JudgedTest> rows = suite.tests().stream()
+                .map(row -> unchecked.get(row.cost().method()) == Unchecked.UNCOUNTED
+                        ? row.decidedBy(ExitPolicy.MISSING_TESTS.name())
+                        : row)
+                .toList();
+        return suite.explained(rows, suite.causes(), suite.notices())
+                .with(new SuiteAccount(
+                        unchecked,
+                        account.tolerated(),
+                        absent,
+                        account.changed(),
+                        account.outside(),
+                        account.inBackground(),
+                        account.needsMostWork()));
     }
 }

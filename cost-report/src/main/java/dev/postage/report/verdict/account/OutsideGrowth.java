@@ -1,7 +1,5 @@
 package dev.postage.report.verdict.account;
 
-import dev.postage.report.verdict.Rule;
-
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.LimitProfile;
@@ -17,6 +15,7 @@ import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LargeGrowth.Part;
 import dev.postage.report.verdict.LargeGrowth.Site;
+import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.cause.Base;
 import dev.postage.report.verdict.cause.BaseCommit;
 import java.util.List;
@@ -25,14 +24,17 @@ import java.util.stream.Stream;
 
 /** Compares the {@link OutsideWork} of a suite with its baseline's. Like a row, the remainder fails only if changed code can explain its growth. */
 public final class OutsideGrowth {
-    public static final Rule<Background> BACKGROUND_TOTAL = new Rule<>("background total",
-"Unless its methods are compared by call, the total of the background threads fails beyond its limit if a change" + " can have caused that, and timers, mocks or other tests cannot.",
-it -> it.growth().isBeyondDoubt(it.rows()) && !it.growth().code.isMostlyScaffolding(it.growth().now.remainder()));
+    public static final Rule<Background> BACKGROUND_TOTAL = new Rule<>(
+            "background total",
+            "Unless its methods are compared by call, the total of the background threads fails beyond its limit if a change"
+                    + " can have caused that, and timers, mocks or other tests cannot.",
+            it -> it.growth().isBeyondDoubt(it.rows())
+                    && !it.growth().code.isMostlyScaffolding(it.growth().now.remainder()));
 
-/** Background work that is over its limit after a change. */
-public record Background(OutsideGrowth growth, List<JudgedTest> rows) {}
+    /** Background work that is over its limit after a change. */
+    public record Background(OutsideGrowth growth, List<JudgedTest> rows) {}
 
-private final SuiteCost suite;
+    private final SuiteCost suite;
     private final OutsideWork before;
     private final OutsideWork now;
     private final OutsideCode code;
@@ -122,9 +124,7 @@ private final SuiteCost suite;
         Optional<Site> cause = code.causeInBackground();
         List<MetricId> grown =
                 grown(LimitProfile.SUITE_REMAINDER, expected(cause).remainder(), now.remainder());
-        boolean fails = !grown.isEmpty()
-                && cause.isPresent()
-                && BACKGROUND_TOTAL.appliesTo(new Background(this, rows));
+        boolean fails = !grown.isEmpty() && cause.isPresent() && BACKGROUND_TOTAL.appliesTo(new Background(this, rows));
         return grown.stream()
                 .map(metric -> new LargeGrowth(
                         Part.REMAINDER,

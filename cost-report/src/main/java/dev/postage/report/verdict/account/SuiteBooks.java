@@ -1,12 +1,5 @@
 package dev.postage.report.verdict.account;
 
-import dev.postage.report.verdict.Origin;
-
-import java.util.EnumMap;
-import dev.postage.report.verdict.cause.OtherWork;
-import dev.postage.report.verdict.cause.Rerun;
-import dev.postage.report.verdict.Rule;
-
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.code.ChangedMethods;
 import dev.postage.report.cost.code.CodeChange;
@@ -15,13 +8,17 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
+import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
 import dev.postage.report.verdict.cause.Base;
-import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.cause.OtherWork;
+import dev.postage.report.verdict.cause.Rerun;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -36,14 +33,20 @@ import java.util.Set;
  * @param strict whether small growth fails too
  */
 public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, boolean strict, Base base) {
-    public static final Rule<Row> FAILING_TEST = new Rule<>("failing test", "A test that ends with an exception at either commit is not checked, unless it breaks a limit.", SuiteBooks::isFailing);
+    public static final Rule<Row> FAILING_TEST = new Rule<>(
+            "failing test",
+            "A test that ends with an exception at either commit is not checked, unless it breaks a limit.",
+            SuiteBooks::isFailing);
 
-public static final Rule<Row> NEW_TEST = new Rule<>("new test", "A new test is measured, but not checked.", it -> it.row().checks().stream().allMatch(check -> check.before().isEmpty()));
+    public static final Rule<Row> NEW_TEST = new Rule<>(
+            "new test",
+            "A new test is measured, but not checked.",
+            it -> it.row().checks().stream().allMatch(check -> check.before().isEmpty()));
 
-/** A row with what it is compared with. */
-public record Row(JudgedTest row, Base base) {}
+    /** A row with what it is compared with. */
+    public record Row(JudgedTest row, Base base) {}
 
-/** The same suite with its account. */
+    /** The same suite with its account. */
     public JudgedSuite close() {
         SuiteCost suite = judged.cost();
         Map<MethodKey, Unchecked> unchecked = new HashMap<>();
@@ -53,15 +56,23 @@ public record Row(JudgedTest row, Base base) {}
         List<CodeChange> changed = baseline.map(saved -> ChangedMethods.between(saved.code(), suite.code()))
                 .orElse(List.of());
         boolean named = baseline.map(saved -> saved.format().judgedByMethods()).orElse(false);
-List<JudgedTest> rows = judged.tests().stream().map(row -> named ? row.decidedBy(ruleOf(row, Optional.ofNullable(unchecked.get(row.cost().method())))) : row).toList();
-return judged.explained(rows, judged.causes(), judged.notices()).with(new SuiteAccount(
-                unchecked,
-                tolerated(changed),
-                baseline.map(saved -> saved.absentTests(suite)).orElse(List.of()),
-                withoutStartup(changed, List.of(suite)),
-                baseline.map(saved -> OutsideGrowth.of(judged, saved, base)).orElse(List.of()),
-                Set.of(),
-                baseline.map(saved -> saved.format().judgesMainCode()).orElse(true)));
+        List<JudgedTest> rows = judged.tests().stream()
+                .map(row -> named
+                        ? row.decidedBy(ruleOf(
+                                row,
+                                Optional.ofNullable(unchecked.get(row.cost().method()))))
+                        : row)
+                .toList();
+        return judged.explained(rows, judged.causes(), judged.notices())
+                .with(new SuiteAccount(
+                        unchecked,
+                        tolerated(changed),
+                        baseline.map(saved -> saved.absentTests(suite)).orElse(List.of()),
+                        withoutStartup(changed, List.of(suite)),
+                        baseline.map(saved -> OutsideGrowth.of(judged, saved, base))
+                                .orElse(List.of()),
+                        Set.of(),
+                        baseline.map(saved -> saved.format().judgesMainCode()).orElse(true)));
     }
 
     /** Leaves out the static initialisers that ran. They are compared as startup, and can never be part of a row. */
@@ -74,38 +85,70 @@ return judged.explained(rows, judged.causes(), judged.notices()).with(new SuiteA
     }
 
     /** A row that has not grown has met no rule for growth, but may be unchecked for the same reasons. */
-private static String ruleOf(JudgedTest row, Optional<Unchecked> unchecked) {
-    Map<Unchecked, Rule<?>> reasons = Map.of(Unchecked.FAILING, FAILING_TEST, Unchecked.NEW, NEW_TEST, Unchecked.REPAIRED, OtherWork.FAILED_AT_BASE, Unchecked.OTHER_DATA, OtherWork.OTHER_DATA, Unchecked.EDITED, OtherWork.EDITED_TEST);
-boolean ownLimit = row.checks().stream().anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN && !(check.limit().origin() instanceof Origin.BuiltIn));
-    return ownLimit ? Rule.LIMITS : unchecked.map(reasons::get).map(Rule::name).or(row::rule).or(() -> ruleOfWaiver(row)).orElse(Rule.LIMITS);
-}
+    private static String ruleOf(JudgedTest row, Optional<Unchecked> unchecked) {
+        Map<Unchecked, Rule<?>> reasons = Map.of(
+                Unchecked.FAILING,
+                FAILING_TEST,
+                Unchecked.NEW,
+                NEW_TEST,
+                Unchecked.REPAIRED,
+                OtherWork.FAILED_AT_BASE,
+                Unchecked.OTHER_DATA,
+                OtherWork.OTHER_DATA,
+                Unchecked.EDITED,
+                OtherWork.EDITED_TEST);
+        boolean ownLimit = row.checks().stream()
+                .anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN
+                        && !(check.limit().origin() instanceof Origin.BuiltIn));
+        return ownLimit
+                ? Rule.LIMITS
+                : unchecked
+                        .map(reasons::get)
+                        .map(Rule::name)
+                        .or(row::rule)
+                        .or(() -> ruleOfWaiver(row))
+                        .orElse(Rule.LIMITS);
+    }
 
-private static Optional<String> ruleOfWaiver(JudgedTest row) {
-    Map<Waiver, Rule<?>> rules = new EnumMap<>(Map.of(Waiver.PASSED_RERUN, Rerun.SECOND_RUN, Waiver.BUYS_SPEED, WideLimits.MEMORY_FOR_SPEED, Waiver.OUTWEIGHED, WideLimits.FEW_BYTES));
-    return rules.keySet().stream()
-            .filter(waiver -> row.checks().stream().map(LimitCheck::waiver).anyMatch(waiver::explains))
-            .map(waiver -> rules.get(waiver).name())
-            .findFirst();
-}
+    private static Optional<String> ruleOfWaiver(JudgedTest row) {
+        Map<Waiver, Rule<?>> rules = new EnumMap<>(Map.of(
+                Waiver.PASSED_RERUN,
+                Rerun.SECOND_RUN,
+                Waiver.BUYS_SPEED,
+                WideLimits.MEMORY_FOR_SPEED,
+                Waiver.OUTWEIGHED,
+                WideLimits.FEW_BYTES));
+        return rules.keySet().stream()
+                .filter(waiver -> row.checks().stream().map(LimitCheck::waiver).anyMatch(waiver::explains))
+                .map(waiver -> rules.get(waiver).name())
+                .findFirst();
+    }
 
-private Optional<Unchecked> unchecked(JudgedTest row) {
-    if (FAILING_TEST.appliesTo(new Row(row, base))) { return Optional.of(Unchecked.FAILING); }
-    return keepsLimits(row) ? baseline.flatMap(saved -> notCompared(row, saved)) : Optional.empty();
-}
+    private Optional<Unchecked> unchecked(JudgedTest row) {
+        if (FAILING_TEST.appliesTo(new Row(row, base))) {
+            return Optional.of(Unchecked.FAILING);
+        }
+        return keepsLimits(row) ? baseline.flatMap(saved -> notCompared(row, saved)) : Optional.empty();
+    }
 
-/** Only the build knows the failures at the base, and those outside the test method. */
-private static boolean isFailing(Row facts) {
-    JudgedTest row = facts.row();
-    return (row.grown().isEmpty() && facts.base().unfinished().test(row.cost().method())) || (keepsLimits(row) && row.cost().isFailing());
-}
+    /** Only the build knows the failures at the base, and those outside the test method. */
+    private static boolean isFailing(Row facts) {
+        JudgedTest row = facts.row();
+        return (row.grown().isEmpty()
+                        && facts.base().unfinished().test(row.cost().method()))
+                || (keepsLimits(row) && row.cost().isFailing());
+    }
 
-private static boolean keepsLimits(JudgedTest row) {
-    return !row.checks().isEmpty() && row.checks().stream().noneMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
-}
+    private static boolean keepsLimits(JudgedTest row) {
+        return !row.checks().isEmpty()
+                && row.checks().stream().noneMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
+    }
 
-private Optional<Unchecked> notCompared(JudgedTest row, SavedSuite saved) {
-    if (NEW_TEST.appliesTo(new Row(row, base))) { return Optional.of(Unchecked.NEW); }
-if (saved.isRepaired(row.cost())) {
+    private Optional<Unchecked> notCompared(JudgedTest row, SavedSuite saved) {
+        if (NEW_TEST.appliesTo(new Row(row, base))) {
+            return Optional.of(Unchecked.NEW);
+        }
+        if (saved.isRepaired(row.cost())) {
             return Optional.of(Unchecked.REPAIRED);
         }
         if (saved.hasOtherData(row.cost(), judged.cost())) {

@@ -1,11 +1,11 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Map;
-import dev.postage.report.runs.MethodKey;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What a suite is compared with. The defaults are those of a saved baseline, and {@link BaseCommit} explains them. */
 public sealed interface Base permits Base.Saved, BaseCommit {

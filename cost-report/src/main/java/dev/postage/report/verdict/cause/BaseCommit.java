@@ -1,11 +1,10 @@
 package dev.postage.report.verdict.cause;
 
-import java.util.List;
-
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,9 +33,11 @@ public record BaseCommit(
     public static final String OWN_INSTRUCTIONS = "own";
 
     @Override
-public List<GrowthRule> rules() { return GrowthRule.BETWEEN_COMMITS; }
+    public List<GrowthRule> rules() {
+        return GrowthRule.BETWEEN_COMMITS;
+    }
 
-/** The name of a row in {@link #rows}. */
+    /** The name of a row in {@link #rows}. */
     public static String nameOf(TestCost row) {
         return TestCost.nameOf(row.method()) + row.method().descriptor();
     }
@@ -44,6 +45,11 @@ public List<GrowthRule> rules() { return GrowthRule.BETWEEN_COMMITS; }
     /** The key of a library, which is the same for all its versions. */
     public static MethodKey keyOf(MethodKey library) {
         return new MethodKey(library.className(), library.name(), "");
+    }
+
+    /** The methods and libraries that a row ran at that commit. */
+    public Set<MethodKey> methodsIn(TestCost row) {
+        return costsIn(row).map(Map::keySet).orElse(Set.of());
     }
 
     Optional<Map<MethodKey, Counts>> costsIn(TestCost row) {

@@ -1,11 +1,10 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.verdict.change.OwnGrowth;
-
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.JarFamily;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -97,4 +96,3 @@ final class CauseList {
                         .collect(Collectors.toSet()));
     }
 }
-

@@ -64,7 +64,10 @@ record ChangeCost(
 
     /** Whether the row ran it before, and each call now costs more. */
     boolean costsMorePerCall(MetricId metric) {
-        CostPerCall earlier = new CostPerCall((double) (metric.of(now.total()) - metric.of(growth)), (double) entriesBefore);
-return entriesBefore > 0 && CostPerCall.of(now.total(), metric, MethodCost.ENTRIES).exceeds(earlier, 1 + NoiseThresholds.JITTER_PERCENT / 100.0);
-}
+        CostPerCall earlier =
+                new CostPerCall((double) (metric.of(now.total()) - metric.of(growth)), (double) entriesBefore);
+        return entriesBefore > 0
+                && CostPerCall.of(now.total(), metric, MethodCost.ENTRIES)
+                        .exceeds(earlier, 1 + NoiseThresholds.JITTER_PERCENT / 100.0);
+    }
 }

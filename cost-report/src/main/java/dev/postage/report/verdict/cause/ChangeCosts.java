@@ -1,8 +1,5 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.verdict.change.OwnGrowth;
-import dev.postage.report.verdict.change.SuiteChanges;
-
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.methods.MethodCost;
@@ -10,6 +7,8 @@ import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.change.SuiteChanges;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,21 +47,25 @@ final class ChangeCosts {
         Map<MethodKey, CodeChange> ran = ranBy(row);
         Map<MethodKey, MethodCost> now = cost.costsOf(ran::containsKey);
         Optional<Map<MethodKey, Counts>> before = Optional.empty();
-if (base instanceof BaseCommit commit) {
-    before = commit.costsIn(cost);
-    if (before.isEmpty()) { return List.of(); }
-}
-List<ChangeCost> costs = new ArrayList<>();
+        if (base instanceof BaseCommit commit) {
+            before = commit.costsIn(cost);
+            if (before.isEmpty()) {
+                return List.of();
+            }
+        }
+        List<ChangeCost> costs = new ArrayList<>();
         for (MethodKey key : ran.keySet()) {
-CodeChange change = ran.get(key);
-MethodCost measured = change.kind() == CodeChange.Kind.LIBRARY
+            CodeChange change = ran.get(key);
+            MethodCost measured = change.kind() == CodeChange.Kind.LIBRARY
                     ? new MethodCost(changes.reach().of(cost).get(change), Map.of())
                     : now.containsKey(key)
                             ? new MethodCost(now.get(key).basis(), now.get(key).sites())
                             : MethodCost.NONE;
             if (measured.total().instructions() > 0) {
                 costs.add(before.map(all -> exact(change, measured, all.getOrDefault(key, Counts.ZERO), key, cost))
-                        .orElseGet(() -> totals.estimate(change, key, measured, row))); } }
+                        .orElseGet(() -> totals.estimate(change, key, measured, row)));
+            }
+        }
         return costs;
     }
 
@@ -95,7 +98,7 @@ MethodCost measured = change.kind() == CodeChange.Kind.LIBRARY
     /** Whether a method has only gained a cheap check, such as one for null, which cannot be why it costs more. */
     private boolean onlyChecks(ChangeCost cost) {
         EditedMethod edited = base.edits().get(cost.change().key());
-return edited != null
+        return edited != null
                 && edited.onlyInserts()
                 && cost.now().sites().entrySet().stream()
                         .filter(site ->

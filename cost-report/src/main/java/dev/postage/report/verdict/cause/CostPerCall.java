@@ -1,7 +1,7 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.runs.Counts;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.Counts;
 
 /**
  * What each call of a method costs in one metric, or each turn of a loop, or each wait.

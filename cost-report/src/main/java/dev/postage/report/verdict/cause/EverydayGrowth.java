@@ -1,8 +1,5 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.verdict.change.OwnGrowth;
-import dev.postage.report.verdict.Rule;
-
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
@@ -11,6 +8,8 @@ import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.List;
 
 /** The rules for growth that breaks a wide limit, but says too little about production to block a merge. */
@@ -19,16 +18,19 @@ final class EverydayGrowth {
     private static final int MOST_PER_INSTRUCTION = 4;
 
     static final Rule<GrownRow> LOG_LINES = new Rule<>(
-"log lines",
-"Without `--strict`, growth from a changed method's log lines outside loops, or from the method handles" + " behind a record's methods, is only a notice.",
-it -> it.allowsNotice() && isIncidental(it.row(), it.suite().costs().in(it.row())));
+            "log lines",
+            "Without `--strict`, growth from a changed method's log lines outside loops, or from the method handles"
+                    + " behind a record's methods, is only a notice.",
+            it -> it.allowsNotice() && isIncidental(it.row(), it.suite().costs().in(it.row())));
 
-static final Rule<GrownRow> SET_UP = new Rule<>(
-"set-up",
-"Without `--strict`, a set-up method only gets a notice if it keeps the limits together with its tests.",
-it -> it.allowsNotice() && it.cost().isSetUp() && isSmallBesideTests(it.row(), it.suite().unedited()));
+    static final Rule<GrownRow> SET_UP = new Rule<>(
+            "set-up",
+            "Without `--strict`, a set-up method only gets a notice if it keeps the limits together with its tests.",
+            it -> it.allowsNotice()
+                    && it.cost().isSetUp()
+                    && isSmallBesideTests(it.row(), it.suite().unedited()));
 
-private EverydayGrowth() {}
+    private EverydayGrowth() {}
 
     /** Whether the row would keep its limits without the new log lines and method handles of its changed methods. */
     private static boolean isIncidental(OwnGrowth row, List<ChangeCost> costs) {

@@ -1,14 +1,14 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.CodeChange;
-import java.util.Comparator;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.change.GrowthSize;
-import java.util.List;
-import java.util.Optional;
 import dev.postage.report.verdict.change.OwnGrowth;
 import dev.postage.report.verdict.change.SuiteChanges;
-import dev.postage.report.cost.suite.TestCost;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A row that breaks a default limit, with all that a {@link GrowthRule} may look at.
@@ -47,7 +47,8 @@ public record GrownRow(
                 .map(first -> new Attribution(
                         first,
                         false,
-                        GrowthShares.contributors(row, costs, first, suite.suspects().unmeasuredIn(row)),
+                        GrowthShares.contributors(
+                                row, costs, first, suite.suspects().unmeasuredIn(row)),
                         suspects.subList(1, suspects.size())));
     }
 

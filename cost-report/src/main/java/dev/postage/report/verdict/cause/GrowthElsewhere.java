@@ -1,12 +1,12 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.runs.Counts;
-import dev.postage.report.verdict.change.GrowthSize;
 import dev.postage.report.cost.methods.MethodCost;
-import dev.postage.report.verdict.change.OwnGrowth;
-import dev.postage.report.verdict.Rule;
 import dev.postage.report.cost.suite.TestDetails;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.change.GrowthSize;
+import dev.postage.report.verdict.change.OwnGrowth;
 
 /** The rules for growth that no changed code accounts for. */
 final class GrowthElsewhere {
@@ -34,7 +34,8 @@ final class GrowthElsewhere {
             "Small growth outside the changed code is waived, unless it repeats in a strict gate's `--rerun`, or a"
                     + " service has a new call or a costlier cheapest request.",
             it -> it.size() == GrowthSize.SMALL
-                    && !(it.suite().strict() && it.suite().rerun().covers(it.row().test()))
+                    && !(it.suite().strict()
+                            && it.suite().rerun().covers(it.row().test()))
                     && !hasUnmeasuredChange(it));
 
     static final Rule<GrownRow> INLINED_CONSTANT = new Rule<>(
@@ -52,8 +53,8 @@ final class GrowthElsewhere {
             "Growth outside the changed code is not checked if the row cannot be counted again.",
             it -> it.suite().rerun().missed(it.row().test()));
 
-    static final Rule<GrownRow> ELSEWHERE = new Rule<>(
-            "elsewhere", "Any other growth counts, and the report names the likeliest change.", it -> true);
+    static final Rule<GrownRow> ELSEWHERE =
+            new Rule<>("elsewhere", "Any other growth counts, and the report names the likeliest change.", it -> true);
 
     private GrowthElsewhere() {}
 
@@ -62,7 +63,9 @@ final class GrowthElsewhere {
     }
 
     private static boolean ranUnknownCode(GrownRow grown) {
-        return grown.changes().reach().ranUnknownCode(grown.row(), grown.changes().baseline().code());
+        return grown.changes()
+                .reach()
+                .ranUnknownCode(grown.row(), grown.changes().baseline().code());
     }
 
     private static boolean isStriking(OwnGrowth row) {

@@ -1,10 +1,10 @@
 package dev.postage.report.verdict.cause;
 
-import java.util.function.Function;
-import java.util.List;
-import java.util.Optional;
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Waiver;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Decides about a row that breaks a default limit: it either waives the growth, or lets it count. Growth that counts

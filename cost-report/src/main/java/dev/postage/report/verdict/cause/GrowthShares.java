@@ -1,13 +1,12 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.verdict.change.OwnGrowth;
-
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Severity;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +82,7 @@ final class GrowthShares {
     }
 
     /** Whether methods are measured in it. */
-static boolean isMeasured(MetricId metric) {
+    static boolean isMeasured(MetricId metric) {
         return metric instanceof Metric || MethodCost.OPERATIONS.contains(metric.label());
     }
 

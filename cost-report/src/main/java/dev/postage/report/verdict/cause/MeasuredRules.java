@@ -1,25 +1,19 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.verdict.change.CauseFinder;
-import dev.postage.report.verdict.change.GrowthSize;
-import dev.postage.report.verdict.change.OwnGrowth;
-import dev.postage.report.verdict.change.SuiteChanges;
-
-
-import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.EditedGrowth;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Severity;
-import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.change.CauseFinder;
+import dev.postage.report.verdict.change.GrowthSize;
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.change.SuiteChanges;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -88,26 +82,31 @@ public final class MeasuredRules implements CauseFinder {
     private static List<Long> perCall(Counts... totals) {
         return Stream.of(totals)
                 .filter(total -> total.extra(MethodCost.ENTRIES) > 0)
-                .map(total -> CostPerCall.of(total, Metric.INSTRUCTIONS, MethodCost.ENTRIES).mean())
+                .map(total -> CostPerCall.of(total, Metric.INSTRUCTIONS, MethodCost.ENTRIES)
+                        .mean())
                 .toList();
     }
 
     /** Waives the row's default limits, or else adds it to its cause. */
     private JudgedTest judge(GrownRow grown, CauseList causes) {
-    JudgedTest row = grown.row().test();
-    for (GrowthRule each : facts.base().rules()) {
-        if (each.rule().appliesTo(grown)) {
-            JudgedTest decided = row.decidedBy(each.rule().name());
-            Optional<Attribution> cause = each.cause().apply(grown);
-            JudgedTest blamed = cause.map(it -> decided.grownBy(it.contributors())).orElse(decided);
-            cause.ifPresent(it -> causes.add(blamed, it, grown.costs()));
-            return each.waiver().apply(grown).map(waiver -> decided.waived(waiver, facts.base().name())).orElse(blamed);
+        JudgedTest row = grown.row().test();
+        for (GrowthRule each : facts.base().rules()) {
+            if (each.rule().appliesTo(grown)) {
+                JudgedTest decided = row.decidedBy(each.rule().name());
+                Optional<Attribution> cause = each.cause().apply(grown);
+                JudgedTest blamed =
+                        cause.map(it -> decided.grownBy(it.contributors())).orElse(decided);
+                cause.ifPresent(it -> causes.add(blamed, it, grown.costs()));
+                return each.waiver()
+                        .apply(grown)
+                        .map(waiver -> decided.waived(waiver, facts.base().name()))
+                        .orElse(blamed);
+            }
         }
+        return row;
     }
-    return row;
-}
 
-/** The methods of a request inside a test are measured in that test, so the request shares its cause. */
+    /** The methods of a request inside a test are measured in that test, so the request shares its cause. */
     private GrownRow measure(OwnGrowth row, GrowthSize size, CauseList ofTests) {
         List<ChangeCost> inRow = withoutChecks(row);
         Optional<CodeChange> unmeasured = facts.suspects().unmeasuredIn(row);
@@ -122,11 +121,11 @@ public final class MeasuredRules implements CauseFinder {
     }
 
     /** What the changes cost in a row. One that only adds a cheap check is left out, unless nothing else is to blame. */
-private List<ChangeCost> withoutChecks(OwnGrowth row) {
-    List<ChangeCost> all = facts.costs().in(row);
-    List<CodeChange> checks = facts.costs().checksAmong(all);
-    return checks.containsAll(facts.suspects().of(row, /* remote= */ false))
-            ? all
-            : all.stream().filter(cost -> !checks.contains(cost.change())).toList();
-}
+    private List<ChangeCost> withoutChecks(OwnGrowth row) {
+        List<ChangeCost> all = facts.costs().in(row);
+        List<CodeChange> checks = facts.costs().checksAmong(all);
+        return checks.containsAll(facts.suspects().of(row, /* remote= */ false))
+                ? all
+                : all.stream().filter(cost -> !checks.contains(cost.change())).toList();
+    }
 }

@@ -1,7 +1,5 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.verdict.change.OwnGrowth;
-
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -12,6 +10,7 @@ import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,17 +80,19 @@ final class MethodTotals {
     boolean isMovedWork(OwnGrowth row, LimitCheck check, boolean callsMore) {
         MetricId metric = check.limit().measure().id();
         DoublePredicate accounts = part -> Shares.accountsFor(part, row.totalGrowth(check));
-Map<MethodKey, Counts> large = SuiteCost.methodTotals(List.of(row.test().cost()));
-large.values().removeIf(cost -> !accounts.test((double) metric.of(cost)));
-if (!(metric instanceof Metric) || large.keySet().stream().anyMatch(key -> accounts.test(growth(key, metric)))) {
-    return false;
-}
-// what is left are the methods that must have grown in this row
-large.values().removeIf(cost -> !accounts.test((double) (metric.of(cost) - metric.of(row.totalBefore()))));
-boolean sameTotals = !large.isEmpty()
-        && large.keySet().stream().allMatch(key -> hasSameCalls(key) && !accounts.test(-growth(key, metric)))
-        && rows.stream().anyMatch(other -> other.knows(metric) && accounts.test(-other.growth(metric) * other.runs()));
-return sameTotals || (!callsMore && comesFirst(row));
+        Map<MethodKey, Counts> large = SuiteCost.methodTotals(List.of(row.test().cost()));
+        large.values().removeIf(cost -> !accounts.test((double) metric.of(cost)));
+        if (!(metric instanceof Metric)
+                || large.keySet().stream().anyMatch(key -> accounts.test(growth(key, metric)))) {
+            return false;
+        }
+        // what is left are the methods that must have grown in this row
+        large.values().removeIf(cost -> !accounts.test((double) (metric.of(cost) - metric.of(row.totalBefore()))));
+        boolean sameTotals = !large.isEmpty()
+                && large.keySet().stream().allMatch(key -> hasSameCalls(key) && !accounts.test(-growth(key, metric)))
+                && rows.stream()
+                        .anyMatch(other -> other.knows(metric) && accounts.test(-other.growth(metric) * other.runs()));
+        return sameTotals || (!callsMore && comesFirst(row));
     }
 
     /** Whether it has taken over one-time work from a row that now runs later, or not at all. */
@@ -99,7 +100,9 @@ return sameTotals || (!callsMore && comesFirst(row));
         long added = row.oneTimeGrowth();
         return added > 0
                 && (!baseline.absentFrom(suite).isEmpty()
-                        || rows.stream().anyMatch(other -> Shares.accountsFor((double) -other.oneTimeGrowth(), (double) added)));
+                        || rows.stream()
+                                .anyMatch(
+                                        other -> Shares.accountsFor((double) -other.oneTimeGrowth(), (double) added)));
     }
 
     private boolean hasSameCalls(MethodKey method) {
@@ -107,7 +110,8 @@ return sameTotals || (!callsMore && comesFirst(row));
                 == now(method).extra(MethodCost.ENTRIES);
     }
 
-    private double growth(MethodKey method, MetricId metric) { return (double) metric.of(now(method).minus(saved(method).orElse(Counts.ZERO)));
+    private double growth(MethodKey method, MetricId metric) {
+        return (double) metric.of(now(method).minus(saved(method).orElse(Counts.ZERO)));
     }
 
     private Optional<Counts> saved(MethodKey method) {

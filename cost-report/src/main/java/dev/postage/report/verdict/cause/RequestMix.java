@@ -1,22 +1,22 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.verdict.Allowance;
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
-import dev.postage.report.verdict.Bound;
-import dev.postage.report.runs.Counts;
-import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.LimitCheck;
-import java.util.List;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.runs.NoiseThresholds;
-import dev.postage.report.verdict.change.OwnGrowth;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.suite.RowKind;
-import dev.postage.report.baseline.SavedSuite;
-import java.util.stream.Stream;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.change.OwnGrowth;
 import dev.postage.report.verdict.change.SuiteChanges;
-import dev.postage.report.baseline.SuiteLimits;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Tells whether an endpoint, listener or job got the same requests as at the base, and what chance can add to them. */
 final class RequestMix {
@@ -68,7 +68,12 @@ final class RequestMix {
 
     private static boolean mayBeClient(JudgedTest test) {
         Counts total = test.cost().withScaffolding().allRuns().total();
-        return Stream.of(MetricType.SOCKET_WRITES, MetricType.HTTP_CALLS, MetricType.HANDOFFS, MetricType.THREADS_STARTED, MetricType.WAITS)
+        return Stream.of(
+                        MetricType.SOCKET_WRITES,
+                        MetricType.HTTP_CALLS,
+                        MetricType.HANDOFFS,
+                        MetricType.THREADS_STARTED,
+                        MetricType.WAITS)
                 .anyMatch(metric -> total.extra(metric.key()) > 0);
     }
 

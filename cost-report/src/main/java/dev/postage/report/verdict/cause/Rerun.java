@@ -1,20 +1,17 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.verdict.change.OwnGrowth;
-import dev.postage.report.verdict.Rule;
-
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.runs.Counts;
-
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +20,13 @@ import java.util.stream.Collectors;
 
 /** A second run of some or all rows. A regression shows in every run, so a default limit must break in both. */
 public sealed interface Rerun {
-Rule<Second> SECOND_RUN = new Rule<>("second run", "A row passes if it keeps the limit in a second run that does the same work.", it -> it.rerun().covers(it.row()) && it.rerun().keeps(it.row(), it.check()));
+    Rule<Second> SECOND_RUN = new Rule<>(
+            "second run",
+            "A row passes if it keeps the limit in a second run that does the same work.",
+            it -> it.rerun().covers(it.row()) && it.rerun().keeps(it.row(), it.check()));
 
-/** A limit that a row broke in its first run. */
-record Second(Rerun rerun, JudgedTest row, LimitCheck check) {}
+    /** A limit that a row broke in its first run. */
+    record Second(Rerun rerun, JudgedTest row, LimitCheck check) {}
     /**
      * A second run of today's code, which is compared with the same baseline.
      *
@@ -74,7 +74,9 @@ record Second(Rerun rerun, JudgedTest row, LimitCheck check) {}
                 .filter(change -> !change.ofTests())
                 .map(CodeChange::key)
                 .filter(skipped::containsKey)
-                .allMatch(method -> Shares.accountsFor(second.code().executed().getOrDefault(method, 0L).doubleValue(), (double) skipped.get(method).instructions()));
+                .allMatch(method -> Shares.accountsFor(
+                        second.code().executed().getOrDefault(method, 0L).doubleValue(),
+                        (double) skipped.get(method).instructions()));
     }
 
     /** There has been no second run. */
@@ -98,7 +100,8 @@ record Second(Rerun rerun, JudgedTest row, LimitCheck check) {}
             return again != null
                     && again.whole().isPresent() == test.cost().whole().isPresent()
                     && again.thrown() <= test.cost().thrown()
-                    && again.allRuns().runs() == test.cost().allRuns().runs() && reaches(changes, test.cost(), again, run);
+                    && again.allRuns().runs() == test.cost().allRuns().runs()
+                    && reaches(changes, test.cost(), again, run);
         }
 
         @Override
@@ -114,7 +117,8 @@ record Second(Rerun rerun, JudgedTest row, LimitCheck check) {}
     /** Both commits ran again. A row that is not among the {@code rows} could not be counted. */
     record OfBothCommits(Map<MethodKey, JudgedTest> rows) implements Rerun {
         /** Keeps those of the suspects that did the same work on both sides. */
-        public static OfBothCommits of(List<JudgedTest> suspects, SuiteCost now, SavedSuite base, List<CodeChange> changes) {
+        public static OfBothCommits of(
+                List<JudgedTest> suspects, SuiteCost now, SavedSuite base, List<CodeChange> changes) {
             Map<MethodKey, TestCost> counted = rowsOf(now);
             Map<MethodKey, JudgedTest> rows = new HashMap<>();
             for (JudgedTest test : suspects) {
@@ -123,7 +127,8 @@ record Second(Rerun rerun, JudgedTest row, LimitCheck check) {}
                         .filter(row -> row.row().isRequest()
                                 || row.isSetUp()
                                 || row.allRuns().runs() == test.cost().allRuns().runs())
-                        .filter(row -> reaches(changes, test.cost(), row, now)).map(row -> JudgedTest.unchecked(row, Optional.of(base)))
+                        .filter(row -> reaches(changes, test.cost(), row, now))
+                        .map(row -> JudgedTest.unchecked(row, Optional.of(base)))
                         .filter(row -> row.runsBefore() == row.cost().allRuns().runs())
                         .ifPresent(row -> rows.put(row.cost().method(), row));
             }

@@ -1,13 +1,13 @@
 package dev.postage.report.verdict.cause;
 
-import java.util.stream.Collectors;
-import dev.postage.report.verdict.JudgedSuite;
-import java.util.List;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.change.OwnGrowth;
-import java.util.Set;
 import dev.postage.report.verdict.change.SuiteChanges;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What the rules know about a whole suite.

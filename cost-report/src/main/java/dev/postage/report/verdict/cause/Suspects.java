@@ -1,16 +1,16 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.change.SuiteChanges;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.stream.Stream;
-import dev.postage.report.verdict.change.SuiteChanges;
 
 /** Ranks the changes that may be to blame for growth outside the changed code. */
 record Suspects(SuiteChanges changes) {
-/**
+    /**
      * The changes that can have made unchanged code more expensive in a row, the likeliest first.
      *
      * @param remote whether to include those that act through static fields, and, if there is no other suspect,
@@ -47,5 +47,4 @@ record Suspects(SuiteChanges changes) {
                 .filter(change -> change.kind() == CodeChange.Kind.LIBRARY || !ran.contains(change))
                 .findFirst();
     }
-
-    }
+}

@@ -1,22 +1,22 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.runs.Counts;
-import dev.postage.report.baseline.DefaultLimit;
-import dev.postage.report.verdict.change.GrowthSize;
 import dev.postage.agent.counts.InclusiveCost;
-import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.cost.LimitProfile;
-import java.util.List;
-import java.util.Map;
-import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.runs.NoiseThresholds;
-import dev.postage.report.verdict.change.OwnGrowth;
-import dev.postage.report.verdict.Rule;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.change.GrowthSize;
+import dev.postage.report.verdict.change.OwnGrowth;
+import java.util.List;
+import java.util.Map;
 
 /** The rules for growth that comes from timing: more turns of a loop that polls, or a new connection. */
 final class Timing {
@@ -47,7 +47,9 @@ final class Timing {
     private Timing() {}
 
     static Waiver waiverOfPolling(GrownRow grown) {
-        return grown.row().grown().stream().allMatch(check -> isWaiting(metricOf(check))) ? Waiver.IDLE : Waiver.POLLING;
+        return grown.row().grown().stream().allMatch(check -> isWaiting(metricOf(check)))
+                ? Waiver.IDLE
+                : Waiver.POLLING;
     }
 
     private static boolean grewOnPollingThread(GrownRow grown) {
@@ -62,8 +64,9 @@ final class Timing {
                 // the effect of a library or a resource cannot be measured per call
                 && grown.linked().stream().noneMatch(change -> change.kind().isFile())
                 && row.grown().stream()
-                        .allMatch(check -> Shares.accountsFor((double) metricOf(check).of(others), row.totalGrowth(check))
-                                && !hasHigherPrice(grown, metricOf(check)));
+                        .allMatch(check ->
+                                Shares.accountsFor((double) metricOf(check).of(others), row.totalGrowth(check))
+                                        && !hasHigherPrice(grown, metricOf(check)));
     }
 
     private static boolean hasHigherPrice(GrownRow grown, MetricId metric) {
@@ -73,7 +76,8 @@ final class Timing {
         if (isWaiting(metric)) {
             CostPerCall before = CostPerCall.of(row.totalBefore(), metric, MetricType.WAITS.key());
             CostPerCall now = CostPerCall.of(grown.cost().ownInAllRuns(), metric, MetricType.WAITS.key());
-            return (before.total() > 0 && now.exceeds(before, factor)) || costs.stream().anyMatch(Timing::beginsToPoll);
+            return (before.total() > 0 && now.exceeds(before, factor))
+                    || costs.stream().anyMatch(Timing::beginsToPoll);
         }
         MetricId measured = GrowthShares.isMeasured(metric) ? metric : Metric.INSTRUCTIONS;
         return costs.stream()
@@ -81,13 +85,20 @@ final class Timing {
                 .anyMatch(cost -> {
                     MethodCost before = new MethodCost(cost.before(), Map.of());
                     return CostPerCall.of(cost.now().byTurns(before).total(), measured, MethodCost.ENTRIES)
-                            .exceeds(CostPerCall.of(before.byTurns(before).total(), measured, MethodCost.ENTRIES), factor);
+                            .exceeds(
+                                    CostPerCall.of(before.byTurns(before).total(), measured, MethodCost.ENTRIES),
+                                    factor);
                 });
     }
 
     private static double allowedFactor(GrowthSize size) {
         LimitProfile limits = size == GrowthSize.LARGE ? LimitProfile.SUITE : LimitProfile.STRICT;
-        return 1 + DefaultLimit.of(limits, List.of(Metric.INSTRUCTIONS)).get(0).percent().doubleValue() / 100;
+        return 1
+                + DefaultLimit.of(limits, List.of(Metric.INSTRUCTIONS))
+                                .get(0)
+                                .percent()
+                                .doubleValue()
+                        / 100;
     }
 
     private static boolean beginsToPoll(ChangeCost cost) {

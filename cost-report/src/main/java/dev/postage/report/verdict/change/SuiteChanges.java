@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** What has changed since a suite's baseline, and which rows that concerns. Not thread-safe. */
 public final class SuiteChanges {
@@ -35,7 +34,7 @@ public final class SuiteChanges {
     private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
 
     /** @param sameSource the test classes that are not edited, even if they are compiled differently */
-public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Set<String> sameSource) {
+    public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Set<String> sameSource) {
         boolean byMethods = baseline.format().judgedByMethods();
         this.baseline = baseline;
         this.now = suite.cost();
@@ -60,9 +59,12 @@ public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Set<String> sameSour
                     .forEach(all::add);
         }
         all.stream()
-.filter(CodeChange::ofTests).map(change -> change.key().className()).filter(sameSource::contains).forEach(recompiled::add);
-all.removeIf(change -> recompiled.contains(change.key().className()));
-return all;
+                .filter(CodeChange::ofTests)
+                .map(change -> change.key().className())
+                .filter(sameSource::contains)
+                .forEach(recompiled::add);
+        all.removeIf(change -> recompiled.contains(change.key().className()));
+        return all;
     }
 
     /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */
@@ -130,6 +132,12 @@ return all;
     /** Whether any such change is in the test code, or the row's data has changed. */
     public boolean isEdited(OwnGrowth row) {
         return reaching(row).stream().anyMatch(CodeChange::ofTests) || hasOtherData(row);
+    }
+
+    /** Whether the row's test code or its data files have changed, however often it ran. */
+    public boolean hasEditedSource(TestCost row) {
+        return baseline.hasOtherSources(row, now)
+                || (row.details().isPresent() && reach.of(row).keySet().stream().anyMatch(CodeChange::ofTests));
     }
 
     /** Whether the row ran a test class that has other bytecode from the same source. */

@@ -1,29 +1,34 @@
 package dev.postage.report.verdict.legacy;
 
-import dev.postage.report.verdict.Allowance;
-import dev.postage.report.cost.Amount;
-import dev.postage.report.verdict.Bound;
-import dev.postage.report.runs.Counts;
-import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.LimitCheck;
-import java.util.List;
-import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
-import dev.postage.report.verdict.change.OwnGrowth;
-import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.suite.RowKind;
-import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.verdict.change.SuiteChanges;
-import dev.postage.report.baseline.SuiteLimits;
-
 import static dev.postage.report.verdict.legacy.LegacyThresholds.CONNECTION_EVENT;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.MIN_WARM_REQUESTS;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.RARE_EVENT_DIVISOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.SOCKET_JITTER;
 
+import dev.postage.report.baseline.SavedSuite;
+import dev.postage.report.baseline.SuiteLimits;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.Phase;
+import dev.postage.report.cost.suite.RowKind;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.change.SuiteChanges;
+import java.util.List;
+
 /** What the retired rules ask about requests. Today's rules have a copy of their own, which is free to change. */
 final class LegacyRequests {
-    private static final List<MetricType> OF_CLIENTS = List.of(MetricType.SOCKET_WRITES, MetricType.HTTP_CALLS, MetricType.HANDOFFS, MetricType.THREADS_STARTED, MetricType.WAITS);
+    private static final List<MetricType> OF_CLIENTS = List.of(
+            MetricType.SOCKET_WRITES,
+            MetricType.HTTP_CALLS,
+            MetricType.HANDOFFS,
+            MetricType.THREADS_STARTED,
+            MetricType.WAITS);
 
     private final List<Counts> otherTests;
 

@@ -33,31 +33,31 @@ final class LegacyThresholds {
     static final int UNLINKED_GROWTH_FACTOR = 1;
 
     /** A count that moves by less may only have met other hash codes. */
-static final int JITTER_PERCENT = 1;
+    static final int JITTER_PERCENT = 1;
 
-/** If a test moves by more, it has probably swapped work with other tests. */
-static final int TEST_ORDER_PERCENT = 5;
+    /** If a test moves by more, it has probably swapped work with other tests. */
+    static final int TEST_ORDER_PERCENT = 5;
 
-/** A test can inherit work from several others, so it must grow by this many times the largest saving. */
-static final int INHERITED_WORK_FACTOR = 4;
+    /** A test can inherit work from several others, so it must grow by this many times the largest saving. */
+    static final int INHERITED_WORK_FACTOR = 4;
 
-/** Work rarely costs exactly the same in another test, so amounts within this factor may be the same work. */
-static final int SIMILAR_WORK_FACTOR = 2;
+    /** Work rarely costs exactly the same in another test, so amounts within this factor may be the same work. */
+    static final int SIMILAR_WORK_FACTOR = 2;
 
-/** Growth by this multiple is not excused by an edit of the test, nor by a saving of another size elsewhere. */
-static final int HUGE_GROWTH_FACTOR = 100;
+    /** Growth by this multiple is not excused by an edit of the test, nor by a saving of another size elsewhere. */
+    static final int HUGE_GROWTH_FACTOR = 100;
 
-/** With fewer later requests than this, even the cheapest one may still have been filling caches. */
-static final int MIN_WARM_REQUESTS = 3;
+    /** With fewer later requests than this, even the cheapest one may still have been filling caches. */
+    static final int MIN_WARM_REQUESTS = 3;
 
-/** One in so many requests may meet a rare event on its connection. */
-static final int RARE_EVENT_DIVISOR = 10;
+    /** One in so many requests may meet a rare event on its connection. */
+    static final int RARE_EVENT_DIVISOR = 10;
 
-/** What such an event may add. */
-static final Counts CONNECTION_EVENT = new Counts(60_000, 100, 5_000);
+    /** What such an event may add. */
+    static final Counts CONNECTION_EVENT = new Counts(60_000, 100, 5_000);
 
-/** How far timing may move even the cheapest request that uses a socket. */
-static final Counts SOCKET_JITTER = new Counts(2_000, 0, 0);
+    /** How far timing may move even the cheapest request that uses a socket. */
+    static final Counts SOCKET_JITTER = new Counts(2_000, 0, 0);
 
-private LegacyThresholds() {}
+    private LegacyThresholds() {}
 }

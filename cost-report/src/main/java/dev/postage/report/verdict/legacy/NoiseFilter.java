@@ -1,7 +1,7 @@
 package dev.postage.report.verdict.legacy;
 
-import static dev.postage.report.verdict.legacy.LegacyThresholds.JITTER_PERCENT;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.CHANCE_GROWTH_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.JITTER_PERCENT;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.SIGNIFICANCE_PERCENT;
 
 import dev.postage.report.cost.MetricId;

@@ -3,9 +3,9 @@ package dev.postage.report.verdict.legacy;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.INHERITED_WORK_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.JITTER_PERCENT;
-import static dev.postage.report.verdict.legacy.LegacyThresholds.SIMILAR_WORK_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.MODERATE_GROWTH_PERCENT;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.SIMILAR_WORK_FACTOR;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.MetricId;

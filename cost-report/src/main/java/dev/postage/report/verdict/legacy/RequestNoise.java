@@ -58,8 +58,9 @@ final class RequestNoise {
         }
         boolean warm = LegacyRequests.isWarm(row);
         boolean everyRequest = LegacyRequests.cheapestGrew(row, check);
-        boolean sameWork =
-                LegacyRequests.hasSameCount(row) && !LegacyRequests.mayBeTiming(row, metric) && !mayHaveInherited(row, metric, warm);
+        boolean sameWork = LegacyRequests.hasSameCount(row)
+                && !LegacyRequests.mayBeTiming(row, metric)
+                && !mayHaveInherited(row, metric, warm);
         boolean same = requests.hasSameClients(row) && (sameWork || (warm && everyRequest));
         boolean clear = everyRequest || (sameWork && isStriking(row, metric));
         return heavier ? same || clear : same && clear;

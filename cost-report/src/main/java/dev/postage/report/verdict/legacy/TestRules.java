@@ -1,15 +1,14 @@
 package dev.postage.report.verdict.legacy;
 
-import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
-
-import static dev.postage.report.verdict.legacy.LegacyThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.Finding.blameIf;
 import static dev.postage.report.verdict.legacy.Finding.waiveIf;
+import static dev.postage.report.verdict.legacy.LegacyThresholds.HUGE_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.LARGE_GROWTH_FACTOR;
 import static dev.postage.report.verdict.legacy.LegacyThresholds.UNLINKED_GROWTH_FACTOR;
 
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.LimitCheck;
@@ -128,14 +127,17 @@ final class TestRules {
     }
 
     private boolean onlyPolledLonger(OwnGrowth test) {
-        return polledLonger(test) && (hasServer || waitsInUnchangedCode(test)); }
+        return polledLonger(test) && (hasServer || waitsInUnchangedCode(test));
+    }
 
-/** Whether it waited more often, and grew no more than that many more rounds of polling can explain. */
-private static boolean polledLonger(OwnGrowth test) {
-    MetricId waits = MetricId.parse(MetricType.WAITS.key()).orElseThrow();
-    return !test.grown().isEmpty() && test.knows(waits) && test.growth(waits) > 0
-            && test.largestGrowth() <= LegacyThresholds.SIMILAR_WORK_FACTOR * (1 + test.relativeGrowth(waits));
-}
+    /** Whether it waited more often, and grew no more than that many more rounds of polling can explain. */
+    private static boolean polledLonger(OwnGrowth test) {
+        MetricId waits = MetricId.parse(MetricType.WAITS.key()).orElseThrow();
+        return !test.grown().isEmpty()
+                && test.knows(waits)
+                && test.growth(waits) > 0
+                && test.largestGrowth() <= LegacyThresholds.SIMILAR_WORK_FACTOR * (1 + test.relativeGrowth(waits));
+    }
 
     private boolean waitsInUnchangedCode(OwnGrowth test) {
         return size == GrowthSize.LARGE

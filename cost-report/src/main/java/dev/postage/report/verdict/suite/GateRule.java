@@ -1,7 +1,6 @@
 package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Counts;
@@ -12,15 +11,14 @@ import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
-import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.WideLimits;
 import dev.postage.report.verdict.cause.Base;
+import dev.postage.report.verdict.cause.MeasuredRules;
+import dev.postage.report.verdict.cause.Rerun;
 import dev.postage.report.verdict.change.CauseFinder;
 import dev.postage.report.verdict.change.GrowthSize;
-import dev.postage.report.verdict.cause.MeasuredRules;
 import dev.postage.report.verdict.change.OwnGrowth;
-import dev.postage.report.verdict.cause.Rerun;
 import dev.postage.report.verdict.change.SuiteChanges;
 import dev.postage.report.verdict.legacy.LegacyRules;
 import java.util.LinkedHashMap;
@@ -104,11 +102,11 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
     }
 
     private JudgedTest withoutTrifles(JudgedTest row) {
-JudgedTest notable = WideLimits.withoutTrifles(row);
-return baseline.format().judgedByMethods() ? WideLimits.waiveTrade(notable) : notable;
-}
+        JudgedTest notable = WideLimits.withoutTrifles(row);
+        return baseline.format().judgedByMethods() ? WideLimits.waiveTrade(notable) : notable;
+    }
 
-/** The default gate: large growth fails, and small growth in any other row is a notice. */
+    /** The default gate: large growth fails, and small growth in any other row is a notice. */
     private static JudgedSuite failOnLarge(JudgedSuite large, JudgedSuite small) {
         List<JudgedTest> rows = rowByRow(
                 large,

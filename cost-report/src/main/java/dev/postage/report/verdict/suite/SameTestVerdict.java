@@ -11,7 +11,6 @@ import dev.postage.report.verdict.Unchecked;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,11 +21,6 @@ import java.util.stream.Stream;
  * @param replaced for each row of the trial that decides, the edited row that it stands for
  */
 public record SameTestVerdict(JudgedSuite trial, Map<MethodKey, JudgedTest> replaced) {
-    /** Today's keys of the rows that it decides. */
-    public Set<MethodKey> decided() {
-        return replaced.keySet().stream().map(this::keyOf).collect(Collectors.toSet());
-    }
-
     /** Today's verdict with the counts, default limits and causes of the trial for those rows. */
     public JudgedSuite applyTo(JudgedSuite today) {
         SuiteAccount account = today.account();
@@ -91,6 +85,7 @@ public record SameTestVerdict(JudgedSuite trial, Map<MethodKey, JudgedTest> repl
                         old.checks().stream().filter(SameTestVerdict::isDefault))
                 .toList();
         return new JudgedTest(old.cost().namedLike(edited.cost()), old.firstBefore(), old.laterBefore(), checks)
-                .grownBy(old.contributors()).decidedBy(old.rule().orElseThrow());
+                .grownBy(old.contributors())
+                .decidedBy(old.rule().orElseThrow());
     }
 }

@@ -98,7 +98,8 @@ final class SuiteOnPlatform {
                 judged.checks(),
                 judged.edited(),
                 judged.contributors(),
-                judged.editedGrowth(), judged.rule());
+                judged.editedGrowth(),
+                judged.rule());
     }
 
     private Optional<EntryOnPlatform> onPlatform(JudgedTest row, Phase phase) {

@@ -1,18 +1,18 @@
 package dev.postage.report.verdict.suite;
 
-import java.util.ArrayList;
+import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.SuiteGapRules;
+import dev.postage.report.verdict.WideLimits;
 import dev.postage.report.verdict.account.BackgroundRule;
 import dev.postage.report.verdict.account.DoublingRule;
 import dev.postage.report.verdict.account.ExitPolicy;
-import dev.postage.report.verdict.cause.GrowthRule;
-import java.util.List;
 import dev.postage.report.verdict.account.OutsideGrowth;
-import dev.postage.report.verdict.cause.Rerun;
-import dev.postage.report.verdict.Rule;
-import java.util.stream.Stream;
 import dev.postage.report.verdict.account.SuiteBooks;
-import dev.postage.report.verdict.SuiteGapRules;
-import dev.postage.report.verdict.WideLimits;
+import dev.postage.report.verdict.cause.GrowthRule;
+import dev.postage.report.verdict.cause.Rerun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Every rule of the gate for test suites, in the order in which they are applied. The manual is generated from it. */
 public final class SuiteRules {
@@ -29,7 +29,8 @@ public final class SuiteRules {
             List.of(OutsideGrowth.BACKGROUND_TOTAL));
 
     /** For exit code 4, in both. */
-    public static final List<Rule<?>> TOO_LITTLE_CHECKED = Stream.<List<? extends Rule<?>>>of(SuiteGapRules.ALL, ExitPolicy.RULES)
+    public static final List<Rule<?>> TOO_LITTLE_CHECKED = Stream.<List<? extends Rule<?>>>of(
+                    SuiteGapRules.ALL, ExitPolicy.RULES)
             .<Rule<?>>flatMap(List::stream)
             .toList();
 
@@ -37,12 +38,15 @@ public final class SuiteRules {
 
     /** Each rule once. */
     public static Stream<Rule<?>> all() {
-        return Stream.of(BETWEEN_COMMITS, SINCE_SAVING, TOO_LITTLE_CHECKED).flatMap(List::stream).distinct();
+        return Stream.of(BETWEEN_COMMITS, SINCE_SAVING, TOO_LITTLE_CHECKED)
+                .flatMap(List::stream)
+                .distinct();
     }
 
     private static List<Rule<?>> listOf(List<Rule<?>> first, List<GrowthRule> growth, List<Rule<?>> last) {
         List<Rule<?>> rules = new ArrayList<>(first);
-        rules.addAll(List.of(WideLimits.MEMORY_FOR_SPEED, WideLimits.FEW_BYTES, WideLimits.FEW_OBJECTS, Rerun.SECOND_RUN));
+        rules.addAll(
+                List.of(WideLimits.MEMORY_FOR_SPEED, WideLimits.FEW_BYTES, WideLimits.FEW_OBJECTS, Rerun.SECOND_RUN));
         growth.forEach(each -> rules.add(each.rule()));
         rules.addAll(last);
         return List.copyOf(rules);

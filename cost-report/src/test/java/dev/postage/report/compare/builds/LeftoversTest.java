@@ -1,21 +1,20 @@
 package dev.postage.report.compare.builds;
 
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.measure.suite.BuildLayout;
-import java.nio.file.attribute.FileTime;
 import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.measure.suite.BuildLayout;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The tests of the module {@code core} run while a parallel build compiles {@code web}. */
 final class LeftoversTest {
@@ -74,6 +73,17 @@ final class LeftoversTest {
         Path output = checkout.resolve(name).resolve("target");
         BuildLayout layout =
                 new BuildLayout(List.of(output.resolve("classes")), List.of(output.resolve("test-classes")), List.of());
-        return new BuiltModule(name, checkout.resolve(name), output, layout, List.of(), Optional.empty(), List.of(), List.of(), List.of(), Set.of(), true);
+        return new BuiltModule(
+                name,
+                checkout.resolve(name),
+                output,
+                layout,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Set.of(),
+                true);
     }
 }

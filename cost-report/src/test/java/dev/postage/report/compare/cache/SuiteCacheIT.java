@@ -1,7 +1,5 @@
 package dev.postage.report.compare.cache;
 
-import dev.postage.report.cost.code.TestCodeUse;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.SavedSuite;
@@ -21,6 +19,7 @@ import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.TestOutcomes;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.BuiltCode;
+import dev.postage.report.cost.code.TestCodeUse;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.Secrets;
 import java.io.IOException;
@@ -54,7 +53,11 @@ final class SuiteCacheIT {
             List.of(),
             List.of(SKIPPED),
             List.of(),
-            new BuiltCode(Map.of()), new TestCodeUse(Map.of("TillTest", Set.of("adds")), Map.of("TillTest", Set.of("lists"), "DeskTest", Set.of("<init>"))),
+            new BuiltCode(Map.of()),
+            new TestCodeUse(
+                    Map.of("TillTest", Set.of("adds")),
+                    Map.of("TillTest", Set.of("lists"), "DeskTest", Set.of("<init>")),
+                    Map.of()),
             new SavedMethodCosts(List.of(), Map.of(), Map.of()),
             List.of("A note."));
 
@@ -96,12 +99,20 @@ final class SuiteCacheIT {
     }
 
     @ParameterizedTest
-@CsvSource({"TillTest, adds[2], true", "TillTest, isNew, true", "NewTest, adds, true", "TillTest, lists(int)[1], false", "DeskTest, inherited, false"})
-void neverTakesASubsetOfTheTestsForTheWhole(String className, String test, boolean reused) throws Exception {
-    assertThat(find(Set.of(new ReportedTest("", className, test))).isPresent()).isEqualTo(reused);
-}
+    @CsvSource({
+        "TillTest, adds[2], true",
+        "TillTest, isNew, true",
+        "NewTest, adds, true",
+        "TillTest, lists(int)[1], false",
+        "DeskTest, inherited, false"
+    })
+    void neverTakesASubsetOfTheTestsForTheWhole(String className, String test, boolean reused) throws Exception {
+        assertThat(find(Set.of(new ReportedTest("", className, test))).isPresent())
+                .isEqualTo(reused);
+    }
 
-@Test void findsTheSameFilesInAnotherCommitAndJob() throws Exception {
+    @Test
+    void findsTheSameFilesInAnotherCommitAndJob() throws Exception {
         variables.putAll(Map.of(
                 "GITHUB_SHA",
                 "1",

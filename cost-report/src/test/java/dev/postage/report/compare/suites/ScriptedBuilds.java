@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,6 +53,10 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     private final Map<String, String> script;
     private final Set<Commit> tested = new HashSet<>();
     private Builds project = this;
+    private boolean baseIsBuilt;
+
+    /** Whether the first further run was that of all old tests on the new code. */
+    boolean beganWithAllOldTests;
 
     /**
      * @param script has the {@link ScriptedCode} as {@code change}, and the {@link ScriptedTest}s of the runs {@code
@@ -59,7 +64,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
      *     again}, {@code now narrow} for some classes only, or {@code now plain}. A run may also be {@code crash}.
      *     {@code jar} names a file on the class path. With {@code outside}, the counts have a total for each method and
      *     thread, which includes that many instructions outside the tests. {@code module} renames the module after the
-     *     base, and {@code broken} lists the commits at which a second module does not compile
+     *     base, and {@code broken} lists the commits at which a second module does not compile. With {@code cached}, the
+     *     base has yet to be built. Without {@code mixed}, only edited tests cost there what they did at the base
      */
     ScriptedBuilds(Path scratch, Map<String, String> script) throws IOException {
         this.folder = Files.createTempDirectory(scratch, "builds");
@@ -90,6 +96,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         MovedTests moved = new MovedTests(SavedSuites.of(base), now);
         SavedSuites before = shard.isPresent() ? moved.followed().withModulesOf(now) : moved.followed();
         runs.clear();
+        baseIsBuilt = !script.containsKey("cached");
         String options = script.getOrDefault("options", "");
         Set<String> unchanged = testsOf(NOW).stream()
                 .filter(test -> !test.is("edited"))
@@ -183,7 +190,12 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
 
     @Override
     public BuildResult run(String step, Commit commit, TestSelection selection) throws IOException {
-        String text = scriptOf(commit, selection);
+        baseIsBuilt |= commit.equals(BASE);
+        beganWithAllOldTests |=
+                runs.isEmpty() && commit.equals(MIXED) && selection.classes().isEmpty();
+        String text = commit.equals(MIXED) && !script.containsKey("mixed")
+                ? oldTestsIn(scriptOf(NOW, selection))
+                : scriptOf(commit, selection);
         BuiltModule module = module(commit);
         boolean crashes = text.equals("crash");
         List<ScriptedTest> tests = new ArrayList<>();
@@ -229,6 +241,18 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                 .orElseThrow(() -> new AssertionError("the script has no run of " + commit.name()));
     }
 
+    private String oldTestsIn(String today) {
+        if (today.equals("crash")) {
+            return today;
+        }
+        Map<String, String> tests = new LinkedHashMap<>();
+        Stream.of(script.get("base").split("; ", 0)).forEach(test -> tests.put(test.split("[= ]", 2)[0], test));
+        Stream.of(today.split("; ", 0))
+                .filter(test -> !test.contains("edited"))
+                .forEach(test -> tests.replace(test.split("[= ]", 2)[0], test));
+        return String.join("; ", tests.values());
+    }
+
     private static boolean isRunnable(BuiltModule module, ScriptedTest test) throws IOException {
         Path file = module.testClasses().get(0).resolve(test.className() + ".class");
         return Files.notExists(file)
@@ -236,12 +260,22 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     }
 
     @Override
+    public boolean isBuilt(Commit commit) {
+        return baseIsBuilt || !commit.equals(BASE);
+    }
+
+    @Override
     public List<BuiltModule> build(Commit commit) {
+        if (!isBuilt(commit)) {
+            runs.add("compile base");
+            baseIsBuilt = true;
+        }
         return List.of(module(commit));
     }
 
     @Override
     public Commit withTestsOf(Commit other, Commit commit) throws IOException {
+        build(other);
         compile(MIXED, other);
         return MIXED;
     }

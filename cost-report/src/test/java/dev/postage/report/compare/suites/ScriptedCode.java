@@ -21,6 +21,9 @@ import org.objectweb.asm.Opcodes;
  */
 record ScriptedCode(Set<String> changes) {
     static ScriptedCode of(String changes) {
+        if (!changes.matches("( *(-?m[0-6][+?]?|Cart|Window|jars|[-?]?app.yml|new.sql))* *")) {
+            throw new IllegalArgumentException("unknown change in " + changes);
+        }
         return new ScriptedCode(Set.of(changes.strip().split(" +", 0)));
     }
 

@@ -1,7 +1,5 @@
 package dev.postage.report.compare.suites;
 
-import java.util.stream.Stream;
-
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.CountsWriter;
@@ -27,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the counts file that the agent would write for some scripted tests.
@@ -52,15 +51,31 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
                 counted.stream().anyMatch(test -> test.is("whole")) ? Optional.empty() : Optional.of(production));
         List<MethodName> methods = new ArrayList<>();
         List<ThreadCounts> threads = outside.isPresent()
-                ? List.of(thread("main", totals(code, production), methods), thread("consumer", background(production), methods))
+                ? List.of(
+                        thread("main", totals(code, production), methods),
+                        thread("consumer", background(production), methods))
                 : List.of();
         Path counts = Files.createTempDirectory(folder, "counts");
         CountsWriter.write(
                 new RawCounts(
-                        new TreeMap<>(
-                                Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics")),
+                        new TreeMap<>(Map.of(
+                                "java.runtime.version",
+                                "17.0.15+6",
+                                "unit.counted",
+                                tests.stream().anyMatch(test -> test.is("exact"))
+                                        ? "instructions"
+                                        : "outside-intrinsics")),
                         0,
-                        new Coverage(1, 1, 0, 0, List.of(), List.of()),
+                        new Coverage(
+                                1,
+                                1,
+                                0,
+                                0,
+                                tests.stream()
+                                        .filter(test -> test.is("uncounted"))
+                                        .map(test -> new Coverage.Uncounted("Cart", "it is damaged"))
+                                        .toList(),
+                                List.of()),
                         methods,
                         List.of(),
                         List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads)),
@@ -102,11 +117,13 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
 
     private Map<MethodName, Long> totals(CodeCounts code, ProductionCounts production) {
         Map<MethodName, Long> totals = new LinkedHashMap<>();
-        Stream.concat(code.points().stream(), production.setUps().stream().map(ProductionCounts.SetUp::details)).flatMap(point -> point.uses().stream()).forEach(use -> {
-            if (code.units().get(use.unit()) instanceof CodeCounts.Method method) {
-                totals.merge(method.name(), use.instructions(), Long::sum);
-            }
-        });
+        Stream.concat(code.points().stream(), production.setUps().stream().map(ProductionCounts.SetUp::details))
+                .flatMap(point -> point.uses().stream())
+                .forEach(use -> {
+                    if (code.units().get(use.unit()) instanceof CodeCounts.Method method) {
+                        totals.merge(method.name(), use.instructions(), Long::sum);
+                    }
+                });
         totals.replaceAll((method, inTests) -> inTests + outside.orElseThrow());
         return totals;
     }

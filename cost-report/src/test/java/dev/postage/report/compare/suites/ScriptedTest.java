@@ -38,7 +38,8 @@ import java.util.stream.Stream;
  *   <li>{@code objects=N}, {@code bytes=N}: what the test and its last method allocate
  *   <li>{@code once=N}: further one-time work; {@code runs=N}: how often it runs; {@code peak=N}: its costliest run
  *   <li>{@code edited}; {@code recompiled}, with the same source; {@code nested}, in the class {@code A$Inner}
- *   <li>{@code fails}, {@code hangs}, {@code skipped}, {@code retried}, {@code lost}: how it ends
+ *   <li>{@code fails}, {@code hangs}, {@code skipped}, {@code retried}, {@code lost}, {@code overflows}: how it ends
+ *   <li>{@code uncounted}: its JVM cannot count {@code Cart}; {@code exact}: its JVM counts in another unit
  *   <li>{@code mocks=N}: further instructions in scaffolding; {@code whole}: its JVM does not keep that apart
  *   <li>{@code incidental=N}, {@code turns=N}, {@code mock.calls=N}: those events of each of its methods and calls
  *   <li>{@code set-up:WORD}, {@code thread:WORD}: the same words for its set-up, and for a thread that it feeds
@@ -65,6 +66,11 @@ record ScriptedTest(String name, Map<String, Long> words) {
     private static final Cost NONE = new Cost(0, 0, 0);
     private static final Pattern CALL = Pattern.compile("(m\\d)(?:(>+)([A-Za-w\\d]+))?(?:x(\\d+))?");
 
+    private static final Pattern WORD = Pattern.compile(
+            "((set-up|thread|started|first|cheapest):)?([a-z]|t\\d+|" + CALL + "|" + String.join("|", METRICS)
+                    + "|own|json-(api|bind)|objects|bytes|once|runs|peak|edited|recompiled|nested|fails|hangs|skipped|retried|lost"
+                    + "|overflows|uncounted|exact|mocks|whole|incidental|turns|mock.calls|endpoint|direct|untotalled|arguments|loop)");
+
     /** Semicolons separate the tests. */
     static List<ScriptedTest> parseAll(String run) {
         return Stream.of(run.split(";", 0))
@@ -78,6 +84,9 @@ record ScriptedTest(String name, Map<String, Long> words) {
         Map<String, Long> words = new LinkedHashMap<>();
         for (String word : text.split(" +", 0)) {
             String[] parts = word.split("=", 2);
+            if (!words.isEmpty() && !WORD.matcher(parts[0]).matches()) {
+                throw new IllegalArgumentException("unknown word " + word + " in " + text);
+            }
             words.put(parts[0], parts.length > 1 ? Long.parseLong(parts[1].replace("k", "000")) : 0);
         }
         return new ScriptedTest(words.keySet().iterator().next(), words);
@@ -214,7 +223,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 NONE,
                 uses,
                 (int) number("arguments"),
-                "",
+                is("overflows") ? "it overflowed the stack in Cart.m5" : "",
                 started,
                 is("untotalled") ? List.of() : costs);
     }

@@ -38,8 +38,12 @@ final class VerdictPropertiesTest {
         for (int i = 0; i < CASES; i++) {
             Map<String, String> script = new TreeMap<>(Map.of("change", edits(), "options", pick("", "strict")));
             addTest(script, "a", pick("", "", "edited"));
-            TestSuite alone =
-                    new ScriptedBuilds(folder, script).compare().suites().get(0);
+            ScriptedBuilds builds = new ScriptedBuilds(folder, script);
+            TestSuite alone = builds.compare().suites().get(0);
+            if (script.get("now").contains("edited") && !builds.beganWithAllOldTests) {
+                // other tests decide whether its old version is needed to check a method
+                continue;
+            }
             assertMeasuredCauseHasGrown(alone, script);
             alone.causes().forEach(cause -> kinds.add(cause.indirect().isPresent() ? "indirect" : "measured"));
             alone.limits().stream()
@@ -105,16 +109,28 @@ final class VerdictPropertiesTest {
     private void addTest(Map<String, String> script, String name, String fate) {
         long seed = random.nextLong();
         String before = name + costs(seed, 0);
+        Map<String, String> own = new TreeMap<>();
         for (String side : List.of("base", "now", "mixed")) {
             String first = name + costs(seed, side.equals("base") ? 0 : 1 + random.nextInt(300));
             if (!fate.equals(side.equals("now") ? "gone" : "new")) {
                 for (String run : List.of("", " again", " narrow")) {
                     String test = (run.isEmpty() ? first : pick(first, first, before))
-                            + (side.equals("now") ? " " + fate : "");
-                    script.merge(side + run, test, (earlier, added) -> earlier + "; " + added);
+                            + (side.equals("now") && !fate.equals("new") ? " " + fate : "");
+                    own.put(side + run, test);
                 }
             }
         }
+        if (fate.isEmpty()) {
+            // its old class file is today's
+            own.putAll(Map.of(
+                    "mixed",
+                    own.get("now again"),
+                    "mixed again",
+                    own.get("now again"),
+                    "mixed narrow",
+                    own.get("now narrow")));
+        }
+        own.forEach((run, test) -> script.merge(run, test, (earlier, added) -> earlier + "; " + added));
     }
 
     /** The seed chooses the methods and their costs. A third of those then move by up to twice so many per cent. */

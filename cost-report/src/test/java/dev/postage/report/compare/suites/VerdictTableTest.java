@@ -1,11 +1,13 @@
 package dev.postage.report.compare.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Waiver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,8 +15,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -23,6 +27,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the cases in {@code verdicts.txt} and {@code saved-verdicts.txt}, from the builds to the report. */
 final class VerdictTableTest {
     private static final Path TABLES = Path.of("src/test/resources/suite");
+
+    private static final Pattern KEY = Pattern.compile(
+            "(base|now|mixed)( again| narrow| plain)?|change|options|limit|accept|jar|outside|module|broken|cached"
+                    + "|verdict|rule|needs|waiver|says|never says|saves|then runs");
+
+    private static final Pattern OPTIONS = Pattern.compile("( ?(strict|require-checked|rerun|save))*");
 
     @TempDir
     Path folder;
@@ -47,6 +57,14 @@ final class VerdictTableTest {
                                 .skip(1)
                                 .map(line -> line.strip().split(" {2,}", 2))
                                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]))));
+    }
+
+    @Test
+    void aMisspeltKeyFails() {
+        assertThatThrownBy(() -> decides("", Map.of("base", "a=1", "now", "a=1", "verdict", "exit 0", "sais", "pass")))
+                .hasMessageContaining("sais");
+        assertThatThrownBy(() -> decides("", Map.of("base", "a=1", "now", "a=1 edietd", "verdict", "exit 0")))
+                .hasMessageContaining("edietd");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -74,10 +92,13 @@ final class VerdictTableTest {
     }
 
     private static void assertReport(String story, Map<String, String> script, ReportDocument result) throws Exception {
+        assertThat(script.keySet()).as(story).allMatch(KEY.asMatchPredicate());
+        assertThat(script.getOrDefault("options", "")).as(story).matches(OPTIONS);
         ReportDocument report = ReportDocument.read(result.json());
         String screen = TerminalReport.render(report, false);
 
         assertThat(verdictOf(report)).as("%s%n%s", story, screen).isEqualTo(script.get("verdict"));
+        assertThat(rulesOf(report)).as(story).isEqualTo(script.getOrDefault("rule", ""));
         if (script.containsKey("waiver")) {
             assertThat(report.suites().get(0).limits())
                     .as(story)
@@ -91,6 +112,16 @@ final class VerdictTableTest {
         if (script.containsKey("never says")) {
             assertThat(screen).doesNotContain(script.get("never says"));
         }
+    }
+
+    private static String rulesOf(ReportDocument report) {
+        TestSuite suite = report.suites().get(0);
+        return Stream.concat(
+                        suite.tests().stream().flatMap(test -> test.rule().stream()),
+                        suite.checked().gapRules().stream())
+                .filter(rule -> !rule.equals(Rule.LIMITS))
+                .distinct()
+                .collect(Collectors.joining("; "));
     }
 
     private static String verdictOf(ReportDocument report) {

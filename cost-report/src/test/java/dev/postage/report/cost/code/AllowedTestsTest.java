@@ -1,35 +1,33 @@
 package dev.postage.report.cost.code;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.sample.Sources;
+import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.net.URLClassLoader;
-
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.io.File;
-import dev.postage.report.compare.tools.FileTree;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import java.util.Set;
-import dev.postage.report.sample.Sources;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import java.util.TreeSet;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ports some classes, and then calls every method of theirs, as a framework that Postage does not know might. */
 final class AllowedTestsTest {
@@ -107,7 +105,10 @@ final class AllowedTestsTest {
         }
         Map<String, byte[]> ported = new TestPorter(
                         new BuiltCode(Map.of()).editsIn(Map.of()), Set.of(), name -> read(library, name))
-                .port(classes, new AllowedTests(new TestCodeUse(executed, Map.of()), words(kept), words(gone)), true);
+                .port(
+                        classes,
+                        new AllowedTests(new TestCodeUse(executed, Map.of(), Map.of()), words(kept), words(gone)),
+                        true);
         for (Map.Entry<String, byte[]> type : ported.entrySet()) {
             Files.write(tests.resolve(type.getKey() + ".class"), type.getValue());
         }
@@ -123,7 +124,9 @@ final class AllowedTestsTest {
 
     private static List<String> callAll(Class<?> type) throws ReflectiveOperationException {
         List<String> completed = new ArrayList<>();
-        for (Class<?> owner = type; !Modifier.isAbstract(type.getModifiers()) && owner != Object.class; owner = owner.getSuperclass()) {
+        for (Class<?> owner = type;
+                !Modifier.isAbstract(type.getModifiers()) && owner != Object.class;
+                owner = owner.getSuperclass()) {
             for (Method method : owner.getDeclaredMethods()) {
                 Constructor<?> constructor = type.getDeclaredConstructor();
                 constructor.setAccessible(true);

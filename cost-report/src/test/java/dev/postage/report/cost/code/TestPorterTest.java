@@ -1,7 +1,5 @@
 package dev.postage.report.cost.code;
 
-import java.util.Optional;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.compare.tools.FileTree;
@@ -13,8 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,9 +25,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 final class TestPorterTest {
     private static final String MAIN =
             "class Till { static int add(String item) { return item.length(); } static void open() {} }";
-    private static final String TESTS = "class A { @org.junit.jupiter.api.Test void adds() { Till.add(\"tea\"); } void idle() {} }";
+    private static final String TESTS =
+            "class A { @org.junit.jupiter.api.Test void adds() { Till.add(\"tea\"); } void idle() {} }";
 
-@TempDir
+    @TempDir
     private Path folder;
 
     @ParameterizedTest
@@ -44,7 +43,8 @@ final class TestPorterTest {
         """)
     void linksACallOnlyToWhatItsMethodHasBecome(String pattern, String replacement, String callee) throws IOException {
         assertThat(port(MAIN.replaceFirst(pattern, replacement))
-                        .flatMap(type -> type.methods.stream()).filter(method -> method.name.equals("adds"))
+                        .flatMap(type -> type.methods.stream())
+                        .filter(method -> method.name.equals("adds"))
                         .flatMap(method -> Stream.of(method.instructions.toArray()))
                         .filter(each -> each.getOpcode() == Opcodes.INVOKESTATIC)
                         .map(MethodInsnNode.class::cast)
@@ -75,11 +75,16 @@ final class TestPorterTest {
     private Stream<ClassNode> port(String main) throws IOException {
         BuiltCode before = BuiltCode.of(Map.of("", compile("base", Map.of("Main", MAIN))));
         Edits edits = before.editsIn(Map.of("", compile("now", Map.of("Main", main))));
-        TestCodeUse base = new TestCodeUse(Map.of("A", Set.of("<init>", "adds")), Map.of());
-return new TestPorter(edits, edits.methods().keySet(), name -> Optional.empty())
-  .port(compile("tests", Map.of("Tests", TESTS)), new AllowedTests(base, Set.of("A.adds"), Set.of()), true).values()
-                .stream()
-                .map(bytes -> CompiledClass.of(bytes, true).orElseThrow().parse());
+        TestCodeUse base = new TestCodeUse(Map.of("A", Set.of("<init>", "adds")), Map.of(), Map.of());
+        return new TestPorter(edits, edits.methods().keySet(), name -> Optional.empty())
+                        .port(
+                                compile("tests", Map.of("Tests", TESTS)),
+                                new AllowedTests(base, Set.of("A.adds"), Set.of()),
+                                true)
+                        .values()
+                        .stream()
+                        .map(bytes ->
+                                CompiledClass.of(bytes, true).orElseThrow().parse());
     }
 
     private List<CompiledClass> compile(String name, Map<String, String> sources) throws IOException {

@@ -1,22 +1,14 @@
 package dev.postage.report.verdict.suite;
 
-import java.util.ArrayList;
-import dev.postage.report.verdict.Rule;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Generates the manual's tables of suite rules. {@code -Dgolden.refresh=true} writes them to the page. */
@@ -28,10 +20,8 @@ final class SuiteRulesPageTest {
     @Test
     void listsEveryRuleInOrder() throws IOException {
         String text = Files.readString(PAGE);
-        String expected = text.substring(0, text.indexOf(BEGIN))
-                + BEGIN
-                + rules() + gaps()
-                + text.substring(text.indexOf(END));
+        String expected =
+                text.substring(0, text.indexOf(BEGIN)) + BEGIN + rules() + gaps() + text.substring(text.indexOf(END));
         if (Boolean.getBoolean("golden.refresh")) {
             Files.writeString(PAGE, expected);
         }
@@ -41,32 +31,34 @@ final class SuiteRulesPageTest {
     }
 
     @Test
-void noTwoRulesShareAName() {
-    assertThat(SuiteRules.all().map(Rule::name)).doesNotHaveDuplicates().doesNotContain(Rule.LIMITS);
-}
-
-/** One table serves both lists, so a rule of saved baselines goes before the next one that they share. */
-private static String rules() {
-    List<Rule<?>> rules = new ArrayList<>(SuiteRules.BETWEEN_COMMITS);
-    for (int i = SuiteRules.SINCE_SAVING.size() - 2; i >= 0; i--) {
-        if (!rules.contains(SuiteRules.SINCE_SAVING.get(i))) {
-            rules.add(rules.indexOf(SuiteRules.SINCE_SAVING.get(i + 1)), SuiteRules.SINCE_SAVING.get(i));
-        }
+    void noTwoRulesShareAName() {
+        assertThat(SuiteRules.all().map(Rule::name)).doesNotHaveDuplicates().doesNotContain(Rule.LIMITS);
     }
-    assertThat(rules).containsSubsequence(SuiteRules.SINCE_SAVING);
-    return rules.stream()
-            .map(rule -> "| " + rule.name() + " | " + scope(rule) + " | " + rule.sentence() + " |\n")
-            .collect(Collectors.joining("", "| rule | only in | what it decides |\n|---|---|---|\n", "\n"));
-}
 
-private static String scope(Rule<?> rule) {
-    if (!SuiteRules.SINCE_SAVING.contains(rule)) { return "`compare`"; }
-    return SuiteRules.BETWEEN_COMMITS.contains(rule) ? "" : "baselines";
-}
+    /** One table serves both lists, so a rule of saved baselines goes before the next one that they share. */
+    private static String rules() {
+        List<Rule<?>> rules = new ArrayList<>(SuiteRules.BETWEEN_COMMITS);
+        for (int i = SuiteRules.SINCE_SAVING.size() - 2; i >= 0; i--) {
+            if (!rules.contains(SuiteRules.SINCE_SAVING.get(i))) {
+                rules.add(rules.indexOf(SuiteRules.SINCE_SAVING.get(i + 1)), SuiteRules.SINCE_SAVING.get(i));
+            }
+        }
+        assertThat(rules).containsSubsequence(SuiteRules.SINCE_SAVING);
+        return rules.stream()
+                .map(rule -> "| " + rule.name() + " | " + scope(rule) + " | " + rule.sentence() + " |\n")
+                .collect(Collectors.joining("", "| rule | only in | what it decides |\n|---|---|---|\n", "\n"));
+    }
 
-private static String gaps() {
-    return SuiteRules.TOO_LITTLE_CHECKED.stream()
-            .map(rule -> "| " + rule.name() + " | " + rule.sentence() + " |\n")
-            .collect(Collectors.joining("", "| rule | the exit code is 4 if |\n|---|---|\n", "\n"));
-}
+    private static String scope(Rule<?> rule) {
+        if (!SuiteRules.SINCE_SAVING.contains(rule)) {
+            return "`compare`";
+        }
+        return SuiteRules.BETWEEN_COMMITS.contains(rule) ? "" : "baselines";
+    }
+
+    private static String gaps() {
+        return SuiteRules.TOO_LITTLE_CHECKED.stream()
+                .map(rule -> "| " + rule.name() + " | " + rule.sentence() + " |\n")
+                .collect(Collectors.joining("", "| rule | the exit code is 4 if |\n|---|---|\n", "\n"));
+    }
 }

@@ -1,0 +1,165 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.account.BackgroundRule;
+import dev.postage.report.verdict.account.BackgroundSuspects;
+import dev.postage.report.verdict.suite.EditedTests;
+import dev.postage.report.verdict.suite.SameTestVerdict;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Settles what the first runs of two commits leave open. An edited test is decided by its version at the base, and all
+ * that is then about to fail is counted again.
+ *
+ * @param first the verdict on each module's first run
+ * @param mayRun false if the exit code is already certain, so that no further run could change it
+ */
+record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Experiment experiment, boolean mayRun) {
+    private static final int MAX_NAMED = 3;
+
+    /**
+     * @param verdicts by module
+     * @param workloads what the changed methods cost in the tests and on other threads
+     */
+    record Settled(Map<String, JudgedSuite> verdicts, List<MethodWorkload> workloads) {}
+
+    /** @param findings gets notes on what could not be settled */
+    Settled settle(Findings findings) throws IOException, LimitException, InterruptedException {
+        OldVersions old = oldVersions();
+        BackgroundCosts background = new BackgroundCosts(comparison.edits());
+        MethodWorkload onOtherThreads = background.workload(
+                first, comparison.before().methodCosts(), comparison.now().suites());
+        Recount.Questions asked = questions(old, onOtherThreads);
+        Recount.Questions answers = mayRun ? new Recount(comparison, experiment).settle(asked) : asked;
+        Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
+        for (Recount.Question question : answers.ofRows()) {
+            String module = question.first().module();
+            verdicts.put(
+                    module,
+                    question.ofOldTests()
+                            ? new SameTestVerdict(
+                                            question.verdict(),
+                                            old.trials().get(module).replaced())
+                                    .applyTo(verdicts.get(module))
+                            : question.verdict());
+        }
+        BackgroundSuspects suspects =
+                answers.background().without(verdicts.values().stream().flatMap(verdict -> verdict.causes().stream()));
+        MethodWorkload compared = suspects.applyTo(onOtherThreads);
+        verdicts.replaceAll((module, verdict) ->
+                verdict.withBackground(background.compared(verdict.cost().code(), compared)));
+        noteUnsettled(answers, suspects).ifPresent(findings.notes()::add);
+        noteOldVersions(old, verdicts, findings);
+        return new Settled(verdicts, List.of(inTests(verdicts, old), compared));
+    }
+
+    private OldVersions oldVersions() throws IOException, LimitException, InterruptedException {
+        OldVersions none = OldVersions.none(comparison.before(), Optional.empty());
+        Map<String, JudgedSuite> verdicts =
+                first.stream().collect(Collectors.toMap(ModuleVerdict::module, ModuleVerdict::verdict));
+        // adding up all rows takes seconds in a large suite
+        Map<String, MethodWorkload> once = new HashMap<>();
+        Supplier<MethodWorkload> work = () -> once.computeIfAbsent("", any -> inTests(verdicts, none));
+        List<OldVersions.Request> requests = first.stream()
+                .filter(module -> mayRun)
+                .map(module -> new OldVersions.Request(
+                        module,
+                        EditedTests.toDecide(module.verdict(), module.judge().commit(), work, module::changes)))
+                .filter(request -> !request.rows().isEmpty() && experiment.hasOldTests(request.module()))
+                .toList();
+        return requests.isEmpty() ? none : OldVersions.of(requests, comparison, experiment);
+    }
+
+    private Recount.Questions questions(OldVersions old, MethodWorkload onOtherThreads) {
+        List<Recount.Question> ofRows = new ArrayList<>();
+        first.forEach(module -> ofRows.add(Recount.Question.about(
+                module, Predicate.not(old.decidedIn(module.module())::contains), /* ofOldTests= */ false)));
+        old.trials()
+                .values()
+                .forEach(trial -> ofRows.add(
+                        Recount.Question.about(trial.old(), trial.replaced()::containsKey, /* ofOldTests= */ true)));
+        Set<MethodKey> methods = BackgroundRule.suspects(onOtherThreads, comparison.strict());
+        List<ModuleVerdict> modules = new BackgroundCosts(comparison.edits()).running(methods, first);
+        return new Recount.Questions(
+                ofRows,
+                BackgroundSuspects.of(
+                        methods, modules.stream().map(ModuleVerdict::verdict).toList(), comparison.strict()),
+                modules,
+                mayRun ? Optional.empty() : Optional.of("a test or module fails, so nothing ran again"));
+    }
+
+    private MethodWorkload inTests(Map<String, JudgedSuite> verdicts, OldVersions old) {
+        SavedMethodCosts saved = comparison.before().methodCosts();
+        return new SavedMethodCosts(old.methods(), saved.rows(), saved.background())
+                .comparedWith(
+                        verdicts,
+                        first.stream().collect(Collectors.toMap(ModuleVerdict::module, old::baseOf)),
+                        comparison.edits());
+    }
+
+    private static Optional<String> noteUnsettled(Recount.Questions answers, BackgroundSuspects background) {
+        List<String> names = Stream.concat(
+                        answers.ofRows().stream()
+                                .flatMap(each -> each.open().stream())
+                                .map(row -> row.cost().method()),
+                        background.open().stream().sorted())
+                .map(TestCost::nameOf)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Could not be counted again at both commits, so chance was not ruled out: "
+                        + PlainText.abridged(names, "; ", MAX_NAMED, "test") + "."
+                        + answers.problem()
+                                .map(reason -> " The reason: " + reason)
+                                .orElse(""));
+    }
+
+    private void noteOldVersions(OldVersions old, Map<String, JudgedSuite> verdicts, Findings findings) {
+        String base = comparison.base();
+        old.problem()
+                .ifPresent(reason -> findings.background()
+                        .add("The tests of " + base + " could not run on the new code: " + reason));
+        List<String> decided = shortNames(old.trials().keySet().stream()
+                .flatMap(module -> old.decidedIn(module).stream())
+                .sorted());
+        if (!decided.isEmpty()) {
+            boolean fails = old.trials().keySet().stream()
+                    .anyMatch(module -> !verdicts.get(module).suspects().isEmpty());
+            (fails ? findings.notes() : findings.background())
+                    .add("Tests were edited, so their version at " + base + " was counted on both sides: "
+                            + PlainText.abridged(decided, "; ", MAX_NAMED, "test") + ".");
+        }
+        List<String> open = shortNames(verdicts.values().stream()
+                .flatMap(verdict -> verdict.tests().stream())
+                .filter(row -> mayRun && row.editedGrowth().isPresent())
+                .map(row -> row.cost().method()));
+        if (!open.isEmpty()) {
+            findings.notes()
+                    .add("The tests of " + base
+                            + " cannot decide this, because they do not run on the new code, or miss its new work: "
+                            + PlainText.abridged(open, "; ", 1, "test") + ".");
+        }
+    }
+
+    private static List<String> shortNames(Stream<MethodKey> rows) {
+        return rows.map(TestCost::nameOf).map(ShortNames::withoutPackage).toList();
+    }
+}
