@@ -1,5 +1,7 @@
 package dev.postage.report.compare.methods;
 
+import dev.postage.report.verdict.account.ComparedWork;
+
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.EditedMethod;
@@ -117,7 +119,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 showsComparison(work, key) ? Optional.of(ChangedMethod.Totals.of(work.before(key))) : Optional.empty(),
                 ChangedMethod.Totals.of(present(work, key)),
                 rule.isMoved(key),
-                work.missesMostOf(key)
+                new ComparedWork(work, key).isTooSmall()
                         ? Optional.of(ChangedMethod.Totals.of(work.allBefore().get(key)))
                         : Optional.empty());
     }
@@ -126,7 +128,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
     private static boolean showsComparison(MethodWorkload work, MethodKey key) {
         Counts growth = work.growth(key);
         return work.compares(key)
-                && (!work.missesMostOf(key) || growth.instructions() > 0 || growth.extra("sql.statements") > 0);
+                && (!new ComparedWork(work, key).isTooSmall() || growth.instructions() > 0 || growth.extra("sql.statements") > 0);
     }
 
     private static MethodCost present(MethodWorkload work, MethodKey key) {

@@ -40,16 +40,6 @@ public record MethodWorkload(
         return name.equals(BACKGROUND);
     }
 
-    /** Whether a method ran on both sides, and either did most of its work outside the work that both did. */
-    public boolean missesMostOf(MethodKey method) {
-        return allBefore.containsKey(method)
-                && all.containsKey(method)
-                && (2 * before(method).total().instructions()
-                                < allBefore.get(method).total().instructions()
-                        || 2 * after(method).total().instructions()
-                                < all.get(method).total().instructions());
-    }
-
     public MethodCost before(MethodKey method) {
         return before.getOrDefault(method, MethodCost.NONE);
     }

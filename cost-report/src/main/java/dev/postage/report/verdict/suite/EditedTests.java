@@ -1,5 +1,7 @@
 package dev.postage.report.verdict.suite;
 
+import dev.postage.report.verdict.account.ComparedWork;
+
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.report.cost.code.CodeChange;
@@ -52,7 +54,7 @@ public final class EditedTests {
     }
 
     private static boolean isUnchecked(MethodKey method, MethodWorkload work) {
-        return work.after(method).calls() == 0 || work.missesMostOf(method);
+        return !new ComparedWork(work, method).isMostOfBothSides();
     }
 
     /** A row may also run more often because of the main code, or by chance, and then so would its old version. */
