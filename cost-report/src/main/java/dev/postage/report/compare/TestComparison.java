@@ -102,8 +102,7 @@ record TestComparison(
                         methods.edits(),
                         checkout.unchangedFileNames(base, now),
                         options.limits(),
-                        options.strict())
-                .addTo(findings, counter(base), counter(now))
+                        options.strict(), options.shard().isPresent()).addTo(findings, counter(base), counter(now))
                 .forEach(methods::add);
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)

@@ -59,7 +59,7 @@ public final class ShardModules {
         ExitCode code = policy.ofMerge(joined.outcome(), othersConclusive);
         List<TestSuite> overruled = joined.suites().stream()
                 .map(suite ->
-                        suite.with(suite.label(), code.code(), suite.account().map(own -> own.requiring(true))))
+                        suite.with(suite.label(), code.code(), suite.account().map(own -> own.requiring(true, List.of(ShardPolicy.RULE.name())))))
                 .toList();
         return code == joined.outcome() ? joined : joined.with(code.code(), overruled);
     }

@@ -73,16 +73,15 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
 
     private OldVersions oldVersions() throws IOException, LimitException, InterruptedException {
         OldVersions none = OldVersions.none(comparison.before(), Optional.empty());
+if (!mayRun) { return none; }
         Map<String, JudgedSuite> verdicts =
                 first.stream().collect(Collectors.toMap(ModuleVerdict::module, ModuleVerdict::verdict));
-        // adding up all rows takes seconds in a large suite
-        Map<String, MethodWorkload> once = new HashMap<>();
-        Supplier<MethodWorkload> work = () -> once.computeIfAbsent("", any -> inTests(verdicts, none));
-        List<OldVersions.Request> requests = first.stream()
-                .filter(module -> mayRun)
+        Predicate<MethodKey> unchecked = EditedTests.uncheckedIn(() -> inTests(verdicts, none), comparison.inShard());
+List<OldVersions.Request> requests = first.stream()
+                
                 .map(module -> new OldVersions.Request(
                         module,
-                        EditedTests.toDecide(module.verdict(), module.judge().commit(), work, module::changes)))
+                        EditedTests.toDecide(module.verdict(), module.judge().commit(), unchecked, module::changes)))
                 .filter(request -> !request.rows().isEmpty() && experiment.hasOldTests(request.module()))
                 .toList();
         return requests.isEmpty() ? none : OldVersions.of(requests, comparison, experiment);

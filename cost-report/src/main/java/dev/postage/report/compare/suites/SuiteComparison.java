@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param unchangedFiles the names of the files that are the same at both commits
  * @param limits the limits as the user wrote them; each applies in the modules that have a matching test
  * @param strict whether small growth fails too
+ * @param inShard whether these are only some of the tests
  */
 public record SuiteComparison(
         String base,
@@ -42,7 +43,7 @@ public record SuiteComparison(
         Edits edits,
         Set<String> unchangedFiles,
         List<String> limits,
-        boolean strict) {
+        boolean strict, boolean inShard) {
 
     /**
      * Adds one report for each module with tests, and one for each test or module that has begun to fail.

@@ -1,11 +1,20 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.report.verdict.Rule;
+
 import dev.postage.report.verdict.ExitCode;
 import java.util.List;
 
 /** Keeps merged shards from passing unless one run of all their tests would. An {@link ExitPolicy} applies as well. */
 public record ShardPolicy(List<ShardedModule> modules) {
-    /** The outcome of one shard's suite. Other shards may have the tests that it lacks for a comparison. */
+    public static final Rule<Merge> RULE = new Rule<>("incomplete shards",
+"Merged shards lack part of a module, have only new tests in one that had others, or have no result outside" + " the modules that they lack.",
+it -> it.module().isPartlyLost() || it.module().hasReplacedAllTests() || (it.module().isUnchecked() && !it.othersConclusive()));
+
+/** One module of a merge, with what {@link #ofMerge} is told. */
+public record Merge(ShardedModule module, boolean othersConclusive) {}
+
+/** The outcome of one shard's suite. Other shards may have the tests that it lacks for a comparison. */
     public static ExitCode ofSuite(ExitCode outcome, boolean onlyNewTests) {
         return onlyNewTests && outcome == ExitCode.NOT_COMPARABLE ? ExitCode.WITHIN_LIMITS : outcome;
     }
@@ -31,10 +40,7 @@ public record ShardPolicy(List<ShardedModule> modules) {
      * @param othersConclusive whether a test outside the {@link #uncheckedModules} has a result
      */
     public ExitCode ofMerge(ExitCode outcome, boolean othersConclusive) {
-        boolean gaps = modules.stream()
-                .anyMatch(module -> module.isPartlyLost()
-                        || module.hasReplacedAllTests()
-                        || (module.isUnchecked() && !othersConclusive));
-        return gaps && outcome == ExitCode.WITHIN_LIMITS ? ExitCode.NOT_COMPARABLE : outcome;
+        boolean gaps = modules.stream().anyMatch(module -> RULE.appliesTo(new Merge(module, othersConclusive)));
+return gaps && outcome == ExitCode.WITHIN_LIMITS ? ExitCode.NOT_COMPARABLE : outcome;
     }
 }

@@ -1,5 +1,8 @@
 package dev.postage.report.verdict.suite;
 
+import java.util.ArrayList;
+import java.util.function.Predicate;
+
 import dev.postage.report.verdict.account.ComparedWork;
 
 import dev.postage.agent.counts.InclusiveCost;
@@ -31,11 +34,11 @@ public final class EditedTests {
     /**
      * The rows that have grown by enough to fail, and those whose edit leaves a changed method unchecked.
      *
-     * @param work what the changed methods cost in all modules; only asked for if a row may matter
-     * @param changes likewise
+     * @param unchecked tells which changed methods other tests do not check
+     * @param changes only asked for if a row may matter
      */
     public static List<JudgedTest> toDecide(
-            JudgedSuite today, BaseCommit base, Supplier<MethodWorkload> work, Supplier<SuiteChanges> changes) {
+            JudgedSuite today, BaseCommit base, Predicate<MethodKey> unchecked, Supplier<SuiteChanges> changes) {
         List<JudgedTest> others = today.tests().stream()
                 .filter(row -> row.runsBefore() > 0
                         && (row.edited()
@@ -45,7 +48,7 @@ public final class EditedTests {
                         && !row.cost().isFailing()
                         && !base.unfinished().test(row.cost().method()))
                 .filter(row -> base.methodsIn(row.cost()).stream()
-                        .anyMatch(method -> base.edits().containsKey(method) && isUnchecked(method, work.get())))
+                        .anyMatch(method -> base.edits().containsKey(method) && unchecked.test(method)))
                 .toList();
         return Stream.concat(
                         today.tests().stream().filter(row -> row.editedGrowth().isPresent()),
@@ -53,11 +56,21 @@ public final class EditedTests {
                 .toList();
     }
 
-    private static boolean isUnchecked(MethodKey method, MethodWorkload work) {
-        return !new ComparedWork(work, method).isMostOfBothSides();
-    }
+    /**
+ * Tells which changed methods the edited tests may have to check. A shard cannot know, since other shards may have most
+ * of a method's work, and must not pass where one run of all tests would fail.
+ *
+ * @param work what they cost in all modules; asked for at most once, and only if needed. The result is not thread-safe
+ */
+public static Predicate<MethodKey> uncheckedIn(Supplier<MethodWorkload> work, boolean inShard) {
+    List<MethodWorkload> once = new ArrayList<>();
+    return method -> {
+        if (!inShard && once.isEmpty()) { once.add(work.get()); }
+        return inShard || !new ComparedWork(once.get(0), method).isMostOfBothSides();
+    };
+}
 
-    /** A row may also run more often because of the main code, or by chance, and then so would its old version. */
+/** A row may also run more often because of the main code, or by chance, and then so would its old version. */
     private static Stream<JudgedTest> withOtherTests(List<JudgedTest> rows, JudgedSuite today, SuiteChanges changes) {
         boolean anyClient = today.tests().stream()
                 .anyMatch(row -> row.cost().row().kind() == RowKind.TEST

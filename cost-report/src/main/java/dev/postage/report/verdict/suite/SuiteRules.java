@@ -1,5 +1,7 @@
 package dev.postage.report.verdict.suite;
 
+import dev.postage.report.verdict.account.ShardPolicy;
+
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.SuiteGapRules;
 import dev.postage.report.verdict.WideLimits;
@@ -30,7 +32,7 @@ public final class SuiteRules {
 
     /** For exit code 4, in both. */
     public static final List<Rule<?>> TOO_LITTLE_CHECKED = Stream.<List<? extends Rule<?>>>of(
-                    SuiteGapRules.ALL, ExitPolicy.RULES)
+                    SuiteGapRules.ALL, ExitPolicy.RULES, List.of(ShardPolicy.RULE))
             .<Rule<?>>flatMap(List::stream)
             .toList();
 

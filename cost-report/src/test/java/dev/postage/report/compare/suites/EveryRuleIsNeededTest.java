@@ -1,5 +1,8 @@
 package dev.postage.report.compare.suites;
 
+import java.util.concurrent.Callable;
+import dev.postage.report.verdict.account.ShardPolicy;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ChangedMethod;
@@ -25,8 +28,8 @@ final class EveryRuleIsNeededTest {
     @TempDir
     private Path folder;
 
-    static Stream<Named<Rule<?>>> rules() {
-        return SuiteRules.all().map(rule -> Named.of(rule.name(), rule));
+    /** {@link ShardsTest} has the case for merged shards. */
+static Stream<Named<Rule<?>>> rules() { return SuiteRules.all().filter(rule -> !rule.equals(ShardPolicy.RULE)).map(rule -> Named.of(rule.name(), rule));
     }
 
     @ParameterizedTest
@@ -51,29 +54,25 @@ final class EveryRuleIsNeededTest {
         ReportDocument check(ScriptedBuilds builds) throws Exception;
     }
 
-    /** The rules are constants, so that no user can switch one off. Only reflection can. */
     private boolean anyChangesWithout(Rule<?> rule, Stream<Arguments> cases, Gate gate) throws Exception {
-        Field condition = Rule.class.getDeclaredField("condition");
-        condition.setAccessible(true);
-        Object original = condition.get(rule);
-        Predicate<Object> never = facts -> false;
-        for (Map<String, String> script : cases.map(EveryRuleIsNeededTest::scriptOf)
-                .filter(each -> namedIn(each).anyMatch(rule.name()::equals))
-                .toList()) {
-            List<Object> with = outcome(gate.check(new ScriptedBuilds(folder, script)));
-            condition.set(rule, never);
-            try {
-                if (!outcome(gate.check(new ScriptedBuilds(folder, script))).equals(with)) {
-                    return true;
-                }
-            } finally {
-                condition.set(rule, original);
-            }
-        }
-        return false;
+    for (Map<String, String> script : cases.map(EveryRuleIsNeededTest::scriptOf).filter(each -> namedIn(each).anyMatch(rule.name()::equals)).toList()) {
+        Callable<List<Object>> outcome = () -> outcome(gate.check(new ScriptedBuilds(folder, script)));
+        if (!without(rule, outcome).equals(outcome.call())) { return true; }
     }
+    return false;
+}
 
-    /** What a user acts on. Another name or reason for the same result does not make a rule necessary. */
+/** The rules are constants, so that no user can switch one off. Only reflection can, for every thread. */
+static <T> T without(Rule<?> rule, Callable<T> check) throws Exception {
+    Field condition = Rule.class.getDeclaredField("condition");
+    condition.setAccessible(true);
+    Object original = condition.get(rule);
+    Predicate<Object> never = facts -> false;
+    condition.set(rule, never);
+    try { return check.call(); } finally { condition.set(rule, original); }
+}
+
+/** What a user acts on. Another name or reason for the same result does not make a rule necessary. */
     private static List<Object> outcome(ReportDocument report) {
         TestSuite suite = report.suites().get(0);
         return List.of(
