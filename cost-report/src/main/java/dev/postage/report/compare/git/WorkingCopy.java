@@ -197,7 +197,7 @@ public final class WorkingCopy {
         boolean nested = FileTree.nearestWith(".git", folder)
                 .filter(top -> !root.startsWith(top))
                 .isPresent();
-        Git git = nested ? Git.at(folder, cleanup) : usersGit.in(folder);
+        Git git = nested ? usersGit.enter(folder) : usersGit.in(folder);
         return git.untracked(Git.words("--", globs)).stream()
                 .map(folder::resolve)
                 .toList();
@@ -320,12 +320,14 @@ public final class WorkingCopy {
                 .map(line -> modules.resolve(line.substring("submodule.".length(), line.length() - suffix.length())))
                 .filter(Files::isDirectory)
                 .findFirst();
-        return kept.isEmpty() ? Optional.empty() : Optional.of(SourceRepository.at(kept.get(), cleanup));
+        return kept.isEmpty()
+                ? Optional.empty()
+                : Optional.of(SourceRepository.at(usersGit.enter(kept.get()).directory(), cleanup));
     }
 
     private Optional<SourceRepository> repositoryIn(Path folder) throws LaunchException, InterruptedException {
         return Files.exists(folder.resolve(".git"))
-                ? Optional.of(SourceRepository.of(Git.at(folder, cleanup)))
+                ? Optional.of(SourceRepository.of(usersGit.enter(folder)))
                 : Optional.empty();
     }
 

@@ -173,6 +173,16 @@ final class ProjectCopyTest {
     }
 
     @Test
+    void copiesNoProjectWithTheSubmoduleOfAStranger() throws Exception {
+        assumeTrue(sh("id -u").strip().equals("0"), "only root can give files away");
+        sh("cd ../vendor && git init -q && git add . && git commit -qm a");
+        sh(COMMITTED + " && git submodule add -q ../vendor && chown -R 4321 vendor .git/modules/vendor");
+        assumeTrue(sh("git -C vendor status || true").contains("safe.directory"), "this Git trusts every repository");
+
+        assertThatThrownBy(this::copy).hasMessageContaining("--add safe.directory");
+    }
+
+    @Test
     void startsAtAPomThatDiscoversItsSubprojects() throws Exception {
         String pom = "<project><modelVersion>%s</modelVersion><packaging>pom</packaging></project>";
         Files.writeString(folder.resolve("pom.xml"), pom.formatted("4.0.0"));
