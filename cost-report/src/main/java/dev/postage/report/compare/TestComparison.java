@@ -102,7 +102,9 @@ record TestComparison(
                         methods.edits(),
                         checkout.unchangedFileNames(base, now),
                         options.limits(),
-                        options.strict(), options.shard().isPresent()).addTo(findings, counter(base), counter(now))
+                        options.strict(),
+                        options.shard().isPresent())
+                .addTo(findings, counter(base), counter(now))
                 .forEach(methods::add);
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)

@@ -58,8 +58,10 @@ public final class ShardModules {
                 .anyMatch(suite -> suite.checked().conclusive());
         ExitCode code = policy.ofMerge(joined.outcome(), othersConclusive);
         List<TestSuite> overruled = joined.suites().stream()
-                .map(suite ->
-                        suite.with(suite.label(), code.code(), suite.account().map(own -> own.requiring(true, List.of(ShardPolicy.RULE.name())))))
+                .map(suite -> suite.with(
+                        suite.label(),
+                        code.code(),
+                        suite.account().map(own -> own.requiring(true, List.of(ShardPolicy.RULE.name())))))
                 .toList();
         return code == joined.outcome() ? joined : joined.with(code.code(), overruled);
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,9 +55,24 @@ record MixedCopy(List<Path> testFolders) {
 
     /** An old list of tests would bring back those that today's has dropped. */
     private static boolean hasLost(Pattern entry, Path old, Path today) throws IOException {
-        return !lines(old)
+        return !withoutStepTables(lines(old).toList())
                 .filter(entry.asMatchPredicate())
                 .allMatch(lines(today).collect(Collectors.toSet())::contains);
+    }
+
+    /** A table below a step is only its data, whereas each row below a heading is an example to run. */
+    private static Stream<String> withoutStepTables(List<String> lines) {
+        List<String> kept = new ArrayList<>();
+        boolean belowStep = false;
+        for (String line : lines) {
+            if (!line.startsWith("|") || !belowStep) {
+                kept.add(line);
+            }
+            if (!line.isEmpty() && !line.startsWith("|") && !line.startsWith("#")) {
+                belowStep = !SCENARIO.matcher(line).matches();
+            }
+        }
+        return kept.stream();
     }
 
     private static Stream<String> lines(Path file) throws IOException {

@@ -1,7 +1,5 @@
 package dev.postage.report.compare.methods;
 
-import dev.postage.report.verdict.account.ComparedWork;
-
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.EditedMethod;
@@ -16,6 +14,7 @@ import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.measure.WasteSearch;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.account.ComparedWork;
 import dev.postage.report.verdict.account.DoublingRule;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -128,7 +127,9 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
     private static boolean showsComparison(MethodWorkload work, MethodKey key) {
         Counts growth = work.growth(key);
         return work.compares(key)
-                && (!new ComparedWork(work, key).isTooSmall() || growth.instructions() > 0 || growth.extra("sql.statements") > 0);
+                && (!new ComparedWork(work, key).isTooSmall()
+                        || growth.instructions() > 0
+                        || growth.extra("sql.statements") > 0);
     }
 
     private static MethodCost present(MethodWorkload work, MethodKey key) {

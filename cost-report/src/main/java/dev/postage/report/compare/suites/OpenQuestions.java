@@ -14,14 +14,12 @@ import dev.postage.report.verdict.suite.EditedTests;
 import dev.postage.report.verdict.suite.SameTestVerdict;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,12 +71,13 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
 
     private OldVersions oldVersions() throws IOException, LimitException, InterruptedException {
         OldVersions none = OldVersions.none(comparison.before(), Optional.empty());
-if (!mayRun) { return none; }
+        if (!mayRun) {
+            return none;
+        }
         Map<String, JudgedSuite> verdicts =
                 first.stream().collect(Collectors.toMap(ModuleVerdict::module, ModuleVerdict::verdict));
         Predicate<MethodKey> unchecked = EditedTests.uncheckedIn(() -> inTests(verdicts, none), comparison.inShard());
-List<OldVersions.Request> requests = first.stream()
-                
+        List<OldVersions.Request> requests = first.stream()
                 .map(module -> new OldVersions.Request(
                         module,
                         EditedTests.toDecide(module.verdict(), module.judge().commit(), unchecked, module::changes)))

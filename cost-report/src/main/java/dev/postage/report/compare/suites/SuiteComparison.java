@@ -43,7 +43,8 @@ public record SuiteComparison(
         Edits edits,
         Set<String> unchangedFiles,
         List<String> limits,
-        boolean strict, boolean inShard) {
+        boolean strict,
+        boolean inShard) {
 
     /**
      * Adds one report for each module with tests, and one for each test or module that has begun to fail.

@@ -69,7 +69,7 @@ public record SuiteGate(
         Rerun second = recorded.flatMap(saved -> rerun.map(
                         again -> Rerun.of(saved.comparable(again), ChangedMethods.between(saved.code(), suite.code()))))
                 .orElse(new Rerun.NotTried());
-        return judge(suite, recorded, second, Base.SAVED);
+        return judge(suite, recorded, second, new Base.Saved());
     }
 
     /**
@@ -221,7 +221,9 @@ public record SuiteGate(
         JudgedSuite checked = new SuiteJudge(earlier, given).judge(saved.comparable(suite));
         return checked.isCompared()
                 ? RenewalPlanner.plan(
-                        saved, suite, new GateRule(saved, strictly, new Rerun.NotTried(), Base.SAVED).apply(checked))
+                        saved,
+                        suite,
+                        new GateRule(saved, strictly, new Rerun.NotTried(), new Base.Saved()).apply(checked))
                 : Renewal.complete(strictly);
     }
 

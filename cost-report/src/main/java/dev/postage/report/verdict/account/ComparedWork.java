@@ -1,9 +1,9 @@
 package dev.postage.report.verdict.account;
 
-import dev.postage.report.verdict.cause.CostPerCall;
 import dev.postage.report.cost.methods.MethodCost;
-import dev.postage.report.runs.MethodKey;
 import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.cause.CostPerCall;
 import dev.postage.report.verdict.cause.Shares;
 
 /** Weighs the part of a changed method's work that both sides did against all that either did. */
@@ -40,6 +40,7 @@ public record ComparedWork(MethodWorkload work, MethodKey method) {
     }
 
     private static boolean isMostOf(MethodCost part, MethodCost whole) {
-        return Shares.accountsFor((double) part.total().instructions(), (double) whole.total().instructions());
+        return Shares.accountsFor(
+                (double) part.total().instructions(), (double) whole.total().instructions());
     }
 }

@@ -1,20 +1,23 @@
 package dev.postage.report.verdict.account;
 
-import dev.postage.report.verdict.Rule;
-
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Rule;
 import java.util.List;
 
 /** Keeps merged shards from passing unless one run of all their tests would. An {@link ExitPolicy} applies as well. */
 public record ShardPolicy(List<ShardedModule> modules) {
-    public static final Rule<Merge> RULE = new Rule<>("incomplete shards",
-"Merged shards lack part of a module, have only new tests in one that had others, or have no result outside" + " the modules that they lack.",
-it -> it.module().isPartlyLost() || it.module().hasReplacedAllTests() || (it.module().isUnchecked() && !it.othersConclusive()));
+    public static final Rule<Merge> RULE = new Rule<>(
+            "incomplete shards",
+            "Merged shards lack part of a module, have only new tests in one that had others, or have no result outside"
+                    + " the modules that they lack.",
+            it -> it.module().isPartlyLost()
+                    || it.module().hasReplacedAllTests()
+                    || (it.module().isUnchecked() && !it.othersConclusive()));
 
-/** One module of a merge, with what {@link #ofMerge} is told. */
-public record Merge(ShardedModule module, boolean othersConclusive) {}
+    /** One module of a merge, with what {@link #ofMerge} is told. */
+    public record Merge(ShardedModule module, boolean othersConclusive) {}
 
-/** The outcome of one shard's suite. Other shards may have the tests that it lacks for a comparison. */
+    /** The outcome of one shard's suite. Other shards may have the tests that it lacks for a comparison. */
     public static ExitCode ofSuite(ExitCode outcome, boolean onlyNewTests) {
         return onlyNewTests && outcome == ExitCode.NOT_COMPARABLE ? ExitCode.WITHIN_LIMITS : outcome;
     }
@@ -41,6 +44,6 @@ public record Merge(ShardedModule module, boolean othersConclusive) {}
      */
     public ExitCode ofMerge(ExitCode outcome, boolean othersConclusive) {
         boolean gaps = modules.stream().anyMatch(module -> RULE.appliesTo(new Merge(module, othersConclusive)));
-return gaps && outcome == ExitCode.WITHIN_LIMITS ? ExitCode.NOT_COMPARABLE : outcome;
+        return gaps && outcome == ExitCode.WITHIN_LIMITS ? ExitCode.NOT_COMPARABLE : outcome;
     }
 }

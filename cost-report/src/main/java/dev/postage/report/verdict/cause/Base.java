@@ -9,8 +9,6 @@ import java.util.function.Predicate;
 
 /** What a suite is compared with. The defaults are those of a saved baseline, and {@link BaseCommit} explains them. */
 public sealed interface Base permits Base.Saved, BaseCommit {
-    Base SAVED = new Saved();
-
     /** The rules for a row that has grown, of which the first that applies decides. */
     List<GrowthRule> rules();
 

@@ -1,10 +1,5 @@
 package dev.postage.report.verdict.suite;
 
-import java.util.ArrayList;
-import java.util.function.Predicate;
-
-import dev.postage.report.verdict.account.ComparedWork;
-
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.report.cost.code.CodeChange;
@@ -15,13 +10,16 @@ import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.account.ComparedWork;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.Shares;
 import dev.postage.report.verdict.change.SuiteChanges;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -57,20 +55,22 @@ public final class EditedTests {
     }
 
     /**
- * Tells which changed methods the edited tests may have to check. A shard cannot know, since other shards may have most
- * of a method's work, and must not pass where one run of all tests would fail.
- *
- * @param work what they cost in all modules; asked for at most once, and only if needed. The result is not thread-safe
- */
-public static Predicate<MethodKey> uncheckedIn(Supplier<MethodWorkload> work, boolean inShard) {
-    List<MethodWorkload> once = new ArrayList<>();
-    return method -> {
-        if (!inShard && once.isEmpty()) { once.add(work.get()); }
-        return inShard || !new ComparedWork(once.get(0), method).isMostOfBothSides();
-    };
-}
+     * Tells which changed methods the edited tests may have to check. A shard cannot know, since other shards may have most
+     * of a method's work, and must not pass where one run of all tests would fail.
+     *
+     * @param work what they cost in all modules; asked for at most once, and only if needed. The result is not thread-safe
+     */
+    public static Predicate<MethodKey> uncheckedIn(Supplier<MethodWorkload> work, boolean inShard) {
+        List<MethodWorkload> once = new ArrayList<>();
+        return method -> {
+            if (!inShard && once.isEmpty()) {
+                once.add(work.get());
+            }
+            return inShard || !new ComparedWork(once.get(0), method).isMostOfBothSides();
+        };
+    }
 
-/** A row may also run more often because of the main code, or by chance, and then so would its old version. */
+    /** A row may also run more often because of the main code, or by chance, and then so would its old version. */
     private static Stream<JudgedTest> withOtherTests(List<JudgedTest> rows, JudgedSuite today, SuiteChanges changes) {
         boolean anyClient = today.tests().stream()
                 .anyMatch(row -> row.cost().row().kind() == RowKind.TEST

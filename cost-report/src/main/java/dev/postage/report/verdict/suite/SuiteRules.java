@@ -1,7 +1,5 @@
 package dev.postage.report.verdict.suite;
 
-import dev.postage.report.verdict.account.ShardPolicy;
-
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.SuiteGapRules;
 import dev.postage.report.verdict.WideLimits;
@@ -9,6 +7,7 @@ import dev.postage.report.verdict.account.BackgroundRule;
 import dev.postage.report.verdict.account.DoublingRule;
 import dev.postage.report.verdict.account.ExitPolicy;
 import dev.postage.report.verdict.account.OutsideGrowth;
+import dev.postage.report.verdict.account.ShardPolicy;
 import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.GrowthRule;
 import dev.postage.report.verdict.cause.Rerun;

@@ -42,13 +42,18 @@ final class MixedCopyTest {
         write("new/src/test/grows.feature", "Scenario: Tea\nScenario: Milk");
         write("old/src/test/shrinks.feature", "Scenario: Tea\nScenario Outline: Wipe");
         write("new/src/test/shrinks.feature", "Scenario: Tea");
+        write("old/src/test/data.feature", "Given a basket\n| tea |");
+        write("new/src/test/data.feature", "Given a basket\n| milk |");
         write("old/src/test/examples.feature", "| wipe |");
         write("new/src/test/examples.feature", "| tea |");
         write("old/src/test/suite.xml", "<suite name='all'>\n<class name='Wipe'/>");
         write("new/src/test/suite.xml", "<suite name='all'>");
 
         assertThat(mix())
-                .containsExactly("src/test/grows.feature Scenario: Tea", "src/test/suite.xml <suite name='all'>");
+                .containsExactly(
+                        "src/test/data.feature Given a basket\n| tea |",
+                        "src/test/grows.feature Scenario: Tea",
+                        "src/test/suite.xml <suite name='all'>");
     }
 
     @Test

@@ -1,19 +1,18 @@
 package dev.postage.report.compare.suites;
 
-import java.util.concurrent.Callable;
-import dev.postage.report.verdict.account.ShardPolicy;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.account.ShardPolicy;
 import dev.postage.report.verdict.suite.SuiteRules;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -29,7 +28,8 @@ final class EveryRuleIsNeededTest {
     private Path folder;
 
     /** {@link ShardsTest} has the case for merged shards. */
-static Stream<Named<Rule<?>>> rules() { return SuiteRules.all().filter(rule -> !rule.equals(ShardPolicy.RULE)).map(rule -> Named.of(rule.name(), rule));
+    static Stream<Named<Rule<?>>> rules() {
+        return SuiteRules.all().filter(rule -> !rule.equals(ShardPolicy.RULE)).map(rule -> Named.of(rule.name(), rule));
     }
 
     @ParameterizedTest
@@ -55,24 +55,32 @@ static Stream<Named<Rule<?>>> rules() { return SuiteRules.all().filter(rule -> !
     }
 
     private boolean anyChangesWithout(Rule<?> rule, Stream<Arguments> cases, Gate gate) throws Exception {
-    for (Map<String, String> script : cases.map(EveryRuleIsNeededTest::scriptOf).filter(each -> namedIn(each).anyMatch(rule.name()::equals)).toList()) {
-        Callable<List<Object>> outcome = () -> outcome(gate.check(new ScriptedBuilds(folder, script)));
-        if (!without(rule, outcome).equals(outcome.call())) { return true; }
+        for (Map<String, String> script : cases.map(EveryRuleIsNeededTest::scriptOf)
+                .filter(each -> namedIn(each).anyMatch(rule.name()::equals))
+                .toList()) {
+            Callable<List<Object>> outcome = () -> outcome(gate.check(new ScriptedBuilds(folder, script)));
+            if (!without(rule, outcome).equals(outcome.call())) {
+                return true;
+            }
+        }
+        return false;
     }
-    return false;
-}
 
-/** The rules are constants, so that no user can switch one off. Only reflection can, for every thread. */
-static <T> T without(Rule<?> rule, Callable<T> check) throws Exception {
-    Field condition = Rule.class.getDeclaredField("condition");
-    condition.setAccessible(true);
-    Object original = condition.get(rule);
-    Predicate<Object> never = facts -> false;
-    condition.set(rule, never);
-    try { return check.call(); } finally { condition.set(rule, original); }
-}
+    /** The rules are constants, so that no user can switch one off. Only reflection can, for every thread. */
+    static <T> T without(Rule<?> rule, Callable<T> check) throws Exception {
+        Field condition = Rule.class.getDeclaredField("condition");
+        condition.setAccessible(true);
+        Object original = condition.get(rule);
+        Predicate<Object> never = facts -> false;
+        condition.set(rule, never);
+        try {
+            return check.call();
+        } finally {
+            condition.set(rule, original);
+        }
+    }
 
-/** What a user acts on. Another name or reason for the same result does not make a rule necessary. */
+    /** What a user acts on. Another name or reason for the same result does not make a rule necessary. */
     private static List<Object> outcome(ReportDocument report) {
         TestSuite suite = report.suites().get(0);
         return List.of(

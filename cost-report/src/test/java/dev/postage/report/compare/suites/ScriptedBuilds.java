@@ -112,7 +112,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         methods.edits(),
                         unchanged,
                         Stream.ofNullable(script.get("limit")).toList(),
-                        options.contains("strict"), shard.isPresent()).addTo(findings, counter(BASE), counter(NOW))
+                        options.contains("strict"),
+                        shard.isPresent())
+                .addTo(findings, counter(BASE), counter(NOW))
                 .forEach(methods::add);
         findings.uncheckedModules().addAll(now.lackingCounts());
         findings.uncheckedModules().addAll(base.lackingCounts());

@@ -1,7 +1,5 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.verdict.account.ShardPolicy;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +12,7 @@ import dev.postage.report.document.Shard;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.verdict.accept.Acceptance;
+import dev.postage.report.verdict.account.ShardPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,21 +165,36 @@ final class ShardsTest {
     }
 
     @Test
-void theRuleForShardsIsNeeded() throws Exception {
-    List<ReportDocument> shards = List.of(besideLibrary("1/2", "a=1k m0=50", "", "c=1k m1=50"), besideLibrary("2/2", "", "b=1k m0=50", ""));
+    void theRuleForShardsIsNeeded() throws Exception {
+        List<ReportDocument> shards = List.of(
+                besideLibrary("1/2", "a=1k m0=50", "", "c=1k m1=50"), besideLibrary("2/2", "", "b=1k m0=50", ""));
 
-    assertThat(merge(shards).suites().get(0).checked().gapRules()).contains(ShardPolicy.RULE.name());
-    assertThat(EveryRuleIsNeededTest.without(ShardPolicy.RULE, () -> merge(shards).exitCode())).isZero();
-}
+        assertThat(merge(shards).suites().get(0).checked().gapRules()).contains(ShardPolicy.RULE.name());
+        assertThat(EveryRuleIsNeededTest.without(
+                        ShardPolicy.RULE, () -> merge(shards).exitCode()))
+                .isZero();
+    }
 
-@Test
-void anEditedTestIsDecidedEvenIfItsShardChecksTheMethod() throws Exception {
-    Map<String, String> script = Map.of("change", "m0+", "base", "a=10k m0=5k; b=9k m0=8k", "now", "a=1k m0=500 edited; b=9k m0=8k", "mixed", "a=45k m0=40k; b=9k m0=8k");
+    @Test
+    void anEditedTestIsDecidedEvenIfItsShardChecksTheMethod() throws Exception {
+        Map<String, String> script = Map.of(
+                "change",
+                "m0+",
+                "base",
+                "a=10k m0=5k; b=9k m0=8k",
+                "now",
+                "a=1k m0=500 edited; b=9k m0=8k",
+                "mixed",
+                "a=45k m0=40k; b=9k m0=8k");
 
-    assertThat(new ScriptedBuilds(folder, script).compare(Shard.parse("1/2")).exitCode()).isEqualTo(3);
-}
+        assertThat(new ScriptedBuilds(folder, script)
+                        .compare(Shard.parse("1/2"))
+                        .exitCode())
+                .isEqualTo(3);
+    }
 
-@Test void aModuleThatNoShardCanBuildIsLeftToTheOthers() throws Exception {
+    @Test
+    void aModuleThatNoShardCanBuildIsLeftToTheOthers() throws Exception {
         Map<String, String> script = Map.of("base", "a=1k m0=50", "now", "a=1k m0=50", "broken", "base now");
 
         assertThat(merge(shards(script)).exitCode()).isZero();

@@ -17,8 +17,11 @@ record TwoModules(ScriptedBuilds first, ScriptedBuilds second) implements Builds
     @Override
     public BuildResult run(String step, Commit commit, TestSelection selection) throws IOException {
         if (selection.modules().size() == 1) {
-            boolean inFirst =
-                    selection.modules().get(0).getParent().equals(first.build(ScriptedBuilds.NOW).get(0).folder().getParent());
+            boolean inFirst = selection
+                    .modules()
+                    .get(0)
+                    .getParent()
+                    .equals(first.build(ScriptedBuilds.NOW).get(0).folder().getParent());
             return (inFirst ? first : second).run(step, commit, selection);
         }
         BuildResult one = first.run(step, commit, selection);
@@ -34,9 +37,12 @@ record TwoModules(ScriptedBuilds first, ScriptedBuilds second) implements Builds
     }
 
     @Override
-public boolean isBuilt(Commit commit) { return first.isBuilt(commit); }
+    public boolean isBuilt(Commit commit) {
+        return first.isBuilt(commit);
+    }
 
-@Override public List<BuiltModule> build(Commit commit) {
+    @Override
+    public List<BuiltModule> build(Commit commit) {
         return both(first.build(commit), second.build(commit));
     }
 
