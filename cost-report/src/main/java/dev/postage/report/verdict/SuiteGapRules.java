@@ -31,7 +31,7 @@ public final class SuiteGapRules {
                     it -> !it.suite().missingInBaseline().isEmpty()
                             || !it.suite().unmeasured().isEmpty()));
 
-    /** @param saving whether the costs are to be saved as a baseline, which also needs complete counts */
+    /** A suite, and whether it is to be saved as a baseline, which also needs complete counts. */
     public record Facts(JudgedSuite suite, boolean saving) {}
 
     private SuiteGapRules() {}

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param sameTests whether the first runs of both commits had the same tests, any of which may feed those threads
  */
 public record BackgroundSuspects(Set<MethodKey> open, Set<MethodKey> repeated, boolean sameTests, boolean strict) {
-    /** @param modules the verdicts on the modules in which the methods ran */
+    /** The suspects of the first run, given the verdicts on the modules in which they ran. */
     public static BackgroundSuspects of(Set<MethodKey> methods, List<JudgedSuite> modules, boolean strict) {
         boolean sameTests = modules.stream()
                 .allMatch(suite -> suite.tests().stream()

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public record MethodEvidence(
         Set<MethodKey> compared, Set<MethodKey> partial, Set<MethodKey> inScenarios, Set<String> blamed) {
-    /** @param inSuite whether the checked rows of any one suite did most of that suite's work in it */
+    /** Whether a method is checked, given whether the checked rows of any suite did most of its work there. */
     public boolean checks(MethodKey method, boolean inSuite) {
         return (inSuite && !partial.contains(method))
                 || compared.contains(method)
