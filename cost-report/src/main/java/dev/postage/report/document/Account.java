@@ -60,7 +60,7 @@ public record Account(ReportDocument report) {
                 checkedNothing(),
                 uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()));
         List<String> rules = policy.overruling(report.outcome());
-        Optional<ExitCode> code = rules.isEmpty() ? Optional.empty() : Optional.of(ExitCode.NOT_COMPARABLE);
+        Optional<ExitCode> code = policy.overrule(report.outcome());
         List<TestSuite> suites = report.suites().stream()
                 .map(suite -> suite.with(
                         suite.label(),

@@ -4,6 +4,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Rule;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -50,6 +51,11 @@ public record ExitPolicy(
     /** Whether a changed method that was not checked keeps the report from passing. */
     public boolean requiresAllChanges() {
         return allChanges || lacksModules || MISSING_TESTS.appliesTo(this);
+    }
+
+    /** The exit code that replaces a pass if too little was checked; empty if the outcome stands. */
+    public Optional<ExitCode> overrule(ExitCode outcome) {
+        return overruling(outcome).isEmpty() ? Optional.empty() : Optional.of(ExitCode.NOT_COMPARABLE);
     }
 
     /** The names of the rules that turn a pass into exit code 4; empty if the outcome stands. */

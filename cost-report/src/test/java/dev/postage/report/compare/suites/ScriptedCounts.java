@@ -71,11 +71,11 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
                                 1,
                                 0,
                                 0,
+                                List.of(),
                                 tests.stream()
                                         .filter(test -> test.is("uncounted"))
                                         .map(test -> new Coverage.Uncounted("Cart", "it is damaged"))
-                                        .toList(),
-                                List.of()),
+                                        .toList()),
                         methods,
                         List.of(),
                         List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), threads)),

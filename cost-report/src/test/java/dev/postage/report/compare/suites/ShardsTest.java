@@ -42,11 +42,14 @@ final class ShardsTest {
     /**
      * The cases of the table with several tests, except those whose tests share a background thread or an endpoint.
      * If a test without counts at the base is alone in its shard, that shard has lost the module, which never passes.
+     * A shard also asks for the old versions of edited tests that one run can do without.
      */
     static Stream<Arguments> cases() throws IOException {
         return VerdictTableTest.cases()
                 .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint).*"))
-                .filter(each -> !each.get()[1].toString().matches("(?=.*verdict=exit 0).*base=a lost;.*"))
+                .filter(each ->
+                        !each.get()[1].toString().matches("(?=.*verdict=exit 0).*base=a (lost|[^;]*overflows);.*"))
+                .filter(each -> !each.get()[1].toString().matches("(?=.*then runs=nothing).*m0=\\w+ edited.*"))
                 .filter(each -> each.get()[1].toString().matches(".*(base|now)=[^,]*;.*"));
     }
 
