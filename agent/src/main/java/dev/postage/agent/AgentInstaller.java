@@ -11,6 +11,7 @@ import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePathTracker;
+import dev.postage.agent.boot.PostageReads;
 import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThreads;
@@ -25,6 +26,7 @@ import dev.postage.agent.collect.HookRunner;
 import dev.postage.agent.collect.InnerHandlers;
 import dev.postage.agent.collect.InvocationCosts;
 import dev.postage.agent.collect.LiveSnapshots;
+import dev.postage.agent.collect.ReadPaths;
 import dev.postage.agent.collect.RequestCosts;
 import dev.postage.agent.collect.classes.ClassOrigins;
 import dev.postage.agent.collect.classes.CoverageLog;
@@ -131,6 +133,9 @@ final class AgentInstaller {
         probes.add(Probes.jdkCheck(JdkRelease.running(), unit == CountingUnit.OUTSIDE_INTRINSICS));
         SiteRegistry registry = new SiteRegistry(Probes.numbered(probes, options.metrics()));
         Probes.registerItemsIn(registry);
+        if (PostageMethodCosts.on) {
+            PostageReads.recorder = new ReadPaths(registry);
+        }
         CoverageLog coverage = new CoverageLog();
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
         LiveMemoryRecorder memory = new LiveMemoryRecorder(

@@ -73,15 +73,18 @@ public final class PostageMethodCosts {
                         || column == PostageMethodMeter.HTTP_CALLS) {
                     PostageRepeats.changes(PostageRepeats.EFFECT);
                 }
+                if (column == PostageMethodMeter.HTTP_CALLS) {
+                    PostageReads.happens(PostageReads.REQUEST);
+                }
             }
         }
     }
 
-    /** SQL statements are counted directly on their pages. */
-    static void executesStatement() {
+    /** SQL statements and their rows are counted directly on their pages. */
+    static void sqlEvent(int column) {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null) {
-            meter.event(PostageMethodMeter.STATEMENTS, 1);
+            meter.event(column, 1);
         }
     }
 

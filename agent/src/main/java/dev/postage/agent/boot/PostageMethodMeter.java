@@ -46,23 +46,24 @@ public final class PostageMethodMeter {
     public static final int STATEMENTS = 16;
 
     static final int HTTP_CALLS = 17;
+    static final int ROWS = 22;
 
     /** The size of the arrays and other objects that are measured as they are allocated. */
-    public static final int ARRAY_BYTES = 22;
+    public static final int ARRAY_BYTES = 23;
 
     /** The instructions, objects and bytes of arrays that are left out. The rarer running totals begin here. */
-    static final int LEFT_OUT = 23;
+    static final int LEFT_OUT = 24;
 
     /** The instructions of single log lines, and of the method handles behind a record's methods. */
-    public static final int INCIDENTAL = 26;
+    public static final int INCIDENTAL = 27;
 
-    static final int MOCK_CALLS = 27;
+    static final int MOCK_CALLS = 28;
 
     /** How often the main code has waited or polled for input. */
-    static final int TURNS = 28;
+    static final int TURNS = 29;
 
     /** The number of columns. */
-    public static final int WIDTH = 29;
+    public static final int WIDTH = 30;
 
     // A frame is the offset of its row, followed by these flags.
     static final int CALL_SITE = 1;
@@ -325,6 +326,11 @@ public final class PostageMethodMeter {
 
     boolean isOnTop(int row) {
         return stack[top] >> FLAG_BITS == row;
+    }
+
+    /** The row of a frame, which counts from 1 to {@link #top}; 0 unless it is the main code's. */
+    public int mainRowOf(int frame) {
+        return (stack[frame] & NOT_MAIN) == 0 ? (stack[frame] >> FLAG_BITS) / WIDTH : 0;
     }
 
     boolean topHas(int flag) {

@@ -53,6 +53,7 @@ public final class PostageScaffolding {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null) {
             meter.addRare(PostageMethodMeter.MOCK_CALLS, 1);
+            PostageReads.happens(PostageReads.MOCK);
         }
     }
 

@@ -36,13 +36,17 @@ public final class PostageSql {
     /** Methods such as {@code isValid} and {@code setAutoCommit}, which drivers may implement with statements and commits. */
     public static final int MANAGE = 7;
 
+    /** {@code ResultSet.next}. */
+    public static final int NEXT = 8;
+
     /** The slot in a statement's page for the microseconds that it waited for the database. Slot 0 counts its executions. */
     public static final int MICROS_SLOT = 1;
 
-    /** {@code java.sql.Statement} and {@code java.sql.Connection}; null until the program has loaded them. */
+    /** The interfaces of {@code java.sql}; null until the program has loaded them. */
     private static Class<?> statementType;
 
     private static Class<?> connectionType;
+    private static Class<?> resultSetType;
 
     private PostageSql() {}
 
@@ -94,8 +98,10 @@ public final class PostageSql {
      */
     @DontInline
     public static void enter(Object receiver, String sql, int operation, long[] counts, int slot) {
-        boolean isJdbc = operation >= CREATE ? isConnection(receiver) : isStatement(receiver);
-        if (isJdbc) {
+
+        if (operation == NEXT && isResultSet(receiver)) {
+            PostageSqlCalls.current().enterNext();
+        } else if (operation != NEXT && (operation >= CREATE ? isConnection(receiver) : isStatement(receiver))) {
             PostageSqlCalls.current().enter(receiver, sql, operation, counts, slot);
         } else {
             PostageSqlCalls.current().enterOther();
@@ -110,6 +116,20 @@ public final class PostageSql {
     @DontInline
     public static void leave(Object created) {
         PostageSqlCalls.current().leave(created != null && isStatement(created) ? created : null);
+    }
+
+    /** Called by a caller of {@code ResultSet.next} with the result, and with the place for the rows in its counters. */
+    @DontInline
+    public static void advanced(boolean found, Object rows, long[] counts, int slot) {
+        if (found) {
+            PostageSqlCalls.current().readRow(rows, counts, slot);
+        }
+    }
+
+    /** Called by a caller of {@code getGeneratedKeys} with the result. */
+    @DontInline
+    public static void gotGeneratedKeys(Object rows) {
+        PostageSqlCalls.current().noteGeneratedKeys(rows);
     }
 
     /** Called on entry to a {@code close} method. */
@@ -134,6 +154,14 @@ public final class PostageSql {
             connectionType = ifLoaded("java.sql.Connection");
         }
         Class<?> type = connectionType;
+        return type != null && type.isInstance(object);
+    }
+
+    private static boolean isResultSet(Object object) {
+        if (resultSetType == null) {
+            resultSetType = ifLoaded("java.sql.ResultSet");
+        }
+        Class<?> type = resultSetType;
         return type != null && type.isInstance(object);
     }
 

@@ -1,5 +1,7 @@
 package dev.postage.agent.boot;
 
+import java.lang.ref.WeakReference;
+
 /**
  * The JDBC calls that one thread is in; used by that thread only. They are tracked while the thread is muted too, because a
  * statement that is prepared then may be executed later, when it counts.
@@ -22,6 +24,12 @@ final class PostageSqlCalls {
 
     /** The item of the call that was counted last; negative if that was no statement. */
     private int countedItem = -1;
+
+    /** The depth of the outermost {@code ResultSet.next}; 0 if there is none. */
+    private int advancing;
+
+    /** The latest result of {@code getGeneratedKeys}, which no query has returned; null if there is none. */
+    private WeakReference<Object> generatedKeys;
 
     private PostageSqlCalls() {}
 
@@ -81,6 +89,45 @@ final class PostageSqlCalls {
         depth++;
     }
 
+    /** {@code ResultSet.next} is entered. */
+    void enterNext() {
+        depth++;
+        advancing = advancing == 0 ? depth : advancing;
+    }
+
+    /** A caller has got a row. It counts unless that caller is a wrapper, or a driver at work on another call. */
+    void readRow(Object rows, long[] counts, int slot) {
+        if (advancing == 0
+                && outermost == 0
+                && creating == null
+                && PostageThreads.current().primaryCounters == null
+                && !areGeneratedKeys(rows)) {
+            counts[slot]++;
+            PostageMethodCosts.sqlEvent(PostageMethodMeter.ROWS);
+        }
+    }
+
+    private boolean areGeneratedKeys(Object rows) {
+        if (generatedKeys == null) {
+            return false;
+        }
+        PostageThread state = PostageThreads.mute();
+        try {
+            return generatedKeys.get() == rows;
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
+    void noteGeneratedKeys(Object rows) {
+        PostageThread state = PostageThreads.mute();
+        try {
+            generatedKeys = new WeakReference<>(rows);
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
     /** A method is entered that only has the name of a JDBC method. */
     void enterOther() {
         depth++;
@@ -96,6 +143,9 @@ final class PostageSqlCalls {
         }
         if (outermost == depth) {
             endOutermost();
+        }
+        if (advancing == depth) {
+            advancing = 0;
         }
         depth--;
     }
@@ -147,7 +197,8 @@ final class PostageSqlCalls {
             int item = itemOf(statement, sql, operation);
             if (item != PostageStatement.EMPTY_BATCH) {
                 PostageItems.increment(counts, slot, item);
-                PostageMethodCosts.executesStatement();
+                PostageMethodCosts.sqlEvent(PostageMethodMeter.STATEMENTS);
+                PostageReads.happens(item);
                 PostageRepeats.executes(statement, sql);
                 countedItem = item;
             }

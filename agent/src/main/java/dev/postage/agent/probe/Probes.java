@@ -4,6 +4,7 @@ import dev.postage.agent.instrument.metric.Probe;
 import dev.postage.agent.probe.io.HttpProbe;
 import dev.postage.agent.probe.io.IoProbe;
 import dev.postage.agent.probe.io.SocketRegistry;
+import dev.postage.agent.probe.sql.LookUpProbe;
 import dev.postage.agent.probe.sql.SqlProbe;
 import dev.postage.agent.probe.threads.HandoffProbe;
 import dev.postage.agent.probe.threads.LockProbe;
@@ -31,6 +32,7 @@ public final class Probes {
         return List.of(
                 new IoProbe(),
                 new SqlProbe(),
+                new LookUpProbe(),
                 new HttpProbe(),
                 new WaitProbe(),
                 new HandoffProbe(),

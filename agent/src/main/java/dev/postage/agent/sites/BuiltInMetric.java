@@ -37,6 +37,7 @@ public enum BuiltInMetric {
     LOCKS_INSTRUCTIONS("locks.instructions"),
     BYTES_PROCESSED("bytes.processed"),
     LOCKS_READ("locks.read"),
+    SQL_ROWS("sql.rows"),
 
     // Inputs to the estimate of time, which users do not see as metrics.
     WORK_MONITOR("work.monitor"),

@@ -96,6 +96,7 @@ public final class BootClasses {
         early("PostageMethodCosts"),
         early("PostageScaffolding"),
         early("PostageRepeats"),
+        early("PostageReads"),
         early("PostageCounters"),
         early("PostageAllocations"),
         early("PostageNatives"),

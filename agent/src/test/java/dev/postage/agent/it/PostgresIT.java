@@ -78,6 +78,12 @@ class PostgresIT {
                 .isEqualTo(UNITS * 3);
     }
 
+    /** Three purchases with their customers, although the pool wraps each result. The plain queries go unread. */
+    @Test
+    void countsEachRowOnce() {
+        assertThat(totals.inDeliveries("sql.rows")).isEqualTo(UNITS * 6);
+    }
+
     @Test
     void lazyLoadingShowsAsOneRepeatedStatement() {
         assertThat(totals.itemsInDeliveries(STATEMENTS))

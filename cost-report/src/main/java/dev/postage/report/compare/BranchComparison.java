@@ -113,7 +113,6 @@ public record BranchComparison(
         Upgrade upgrade = report.upgrade().orElseThrow();
         List<String> all = new ArrayList<>(notes);
         all.addAll(upgrade.notes());
-        return report.of(new Upgrade(
-                upgrade.jars(), all, upgrade.changedMethods(), upgrade.benchmarksOverBudget(), upgrade.background()));
+        return report.of(upgrade.withNotes(all, upgrade.background()));
     }
 }

@@ -1,7 +1,6 @@
 package dev.postage.report.compare;
 
 import dev.postage.report.document.AcceptedReport;
-import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.PlainText;
@@ -35,12 +34,7 @@ public record CommitMessages(List<AcceptLine> lines, List<String> warnings) {
         Upgrade upgrade = comparison.upgrade().orElse(new Upgrade(List.of(), List.of()));
         notes.addAll(upgrade.notes());
         ReportDocument accepted = acceptor.accepted();
-        return accepted.of(new Upgrade(
-                upgrade.jars(),
-                notes,
-                ChangedMethod.in(accepted),
-                upgrade.benchmarksOverBudget(),
-                upgrade.background()));
+        return accepted.of(accepted.upgrade().orElse(upgrade).withNotes(notes, upgrade.background()));
     }
 
     private static String malformed(String commit, String text) {

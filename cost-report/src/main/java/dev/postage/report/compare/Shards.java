@@ -187,7 +187,9 @@ public final class Shards {
                         .toList(),
                 ShardMethods.merge(shards, request.strict()),
                 all.benchmarksOverBudget(),
-                background(all))));
+                background(all),
+                all.queries(),
+                Optional.empty())));
         ReportDocument accepted = CommitMessages.of(request.acceptLines()).applyTo(report);
         return modules.settle(new Account(accepted).settled(request.requireChecked()));
     }

@@ -10,6 +10,7 @@ import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.methods.MethodComparison;
+import dev.postage.report.compare.methods.QueryComparison;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.MovedTests;
@@ -17,9 +18,16 @@ import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.compare.suites.SuiteCounter;
+import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.MainCode;
+import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.Account;
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.SourceFiles;
+import dev.postage.report.measure.WasteSearch;
 import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +35,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -106,6 +115,7 @@ record TestComparison(
                         options.shard().isPresent())
                 .addTo(findings, counter(base), counter(now))
                 .forEach(methods::add);
+        compareQueries(suites, before, methods.edits(), findings);
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)
                 .forEach(findings.uncheckedModules()::addAll);
@@ -124,6 +134,24 @@ record TestComparison(
                     .ifPresent((options.shard().isPresent() ? findings.background() : notes)::add);
         }
         return new Result(methods, moved.followed());
+    }
+
+    private void compareQueries(CountedSuites suites, SavedSuites before, Edits edits, Findings findings)
+            throws LaunchException, IOException, InterruptedException {
+        if (!suites.reads().complete()) {
+            findings.notes()
+                    .add(
+                            "NOT CHECKED: the tests read on more call paths than Postage records, so it may have missed a read for each item.");
+        }
+        Predicate<Waste> silenced = waste -> options.noAdvice().stream().anyMatch(waste::isAt);
+        List<QueryFinding> found = new QueryComparison(
+                        suites.reads().paths(), MainCode.of(suites.classes()), edits, before.itemReads())
+                .find(findings.merged().suites(), () -> MainCode.of(checkout.mainCode(base)), options.strict());
+        if (!found.isEmpty()) {
+            SourceFiles sources = new SourceFiles(checkout.build(now).get(0).folder(), Map.of());
+            WasteSearch search = new WasteSearch(new ClassFiles(List.of()), sources);
+            findings.queries().addAll(QueryComparison.worthReporting(found, silenced.or(search::isMarked)));
+        }
     }
 
     /** If the libraries have changed, only a build of the base can tell what its snapshots and version ranges resolve to today. */

@@ -188,6 +188,7 @@ public enum LimitProfile {
             socket.bytes.read        +200%+10000
             file.reads               +200%+10
             file.bytes.read          +200%+10000
+            sql.rows                 +200%+10
             locks                    +200%+100
             exceptions               +200%+0.5
             exceptions.frames        +200%+100

@@ -51,6 +51,8 @@ public enum MetricType {
     FILE_OPERATIONS("file.operations", "other file operations", Argument.NONE),
     /** SQL statements executed through JDBC, by their text without literals. */
     SQL_STATEMENTS("sql.statements", "SQL statements", Argument.NONE),
+    /** The rows that the program has read from the results of its queries. */
+    SQL_ROWS("sql.rows", "SQL rows", Argument.NONE),
     /** Transactions committed through JDBC. */
     SQL_COMMITS("sql.commits", "SQL commits", Argument.NONE),
     /** The real time that statements took, by their text. */

@@ -37,7 +37,12 @@ public final class AcceptedReport {
         Stream<Map<Record, Excess>> growth = Stream.concat(
                 report.measured().stream().map(AcceptedReport::growthOf),
                 report.suites().stream().map(AcceptedReport::growthOf));
-        List<Excess> ofRows = growth.flatMap(each -> each.values().stream()).toList();
+        List<Excess> ofRows = Stream.concat(
+                        growth.flatMap(each -> each.values().stream()),
+                        QueryFinding.in(report).stream()
+                                .filter(QueryFinding::fails)
+                                .map(QueryFinding::excess))
+                .toList();
         Set<String> causes =
                 ofRows.stream().flatMap(each -> each.causes().stream()).collect(Collectors.toSet());
         this.doubled = ChangedMethod.in(report).stream()
@@ -79,17 +84,19 @@ public final class AcceptedReport {
     }
 
     private Upgrade accepted(Upgrade upgrade) {
-        return new Upgrade(
-                upgrade.jars(),
-                upgrade.notes(),
+        return upgrade.withChanges(
                 upgrade.changedMethods().stream()
-                        .map(method -> method.decided(Optional.of(method)
-                                .filter(doubled::contains)
-                                .map(own -> acceptor.acceptances(List.of(own.excess()))
-                                        .get(0))))
+                        .map(method -> method.decided(
+                                Optional.of(method).filter(doubled::contains).map(own -> decision(own.excess()))))
                         .toList(),
-                upgrade.benchmarksOverBudget(),
-                upgrade.background());
+                upgrade.queries().stream()
+                        .map(query -> query.decided(
+                                Optional.of(query).filter(QueryFinding::fails).map(own -> decision(own.excess()))))
+                        .toList());
+    }
+
+    private Acceptance decision(Excess excess) {
+        return acceptor.acceptances(List.of(excess)).get(0);
     }
 
     private Measured accepted(Measured measured) {

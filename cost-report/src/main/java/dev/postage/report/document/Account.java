@@ -246,7 +246,8 @@ public record Account(ReportDocument report) {
         return Stream.of(
                         report.measured().stream().flatMap(measured -> measured.metricDetails().acceptances().stream()),
                         report.suites().stream().flatMap(suite -> suite.checked().acceptances().stream()),
-                        ChangedMethod.in(report).stream().flatMap(method -> method.acceptance().stream()))
+                        ChangedMethod.in(report).stream().flatMap(method -> method.acceptance().stream()),
+                        QueryFinding.in(report).stream().flatMap(query -> query.acceptance().stream()))
                 .flatMap(each -> each)
                 .distinct()
                 .toList();

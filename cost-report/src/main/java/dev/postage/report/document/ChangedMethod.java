@@ -1,5 +1,9 @@
 package dev.postage.report.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -52,6 +56,13 @@ public record ChangedMethod(
             return before.filter(old -> old.calls() > 0).isPresent() && after.calls() > 0;
         }
 
+        /** Whether a call that used to read rows now reads more. */
+        public boolean readsMoreRows() {
+            return before.filter(old -> old.sqlRows() > 0
+                            && (double) after.sqlRows() * old.calls() > (double) old.sqlRows() * after.calls())
+                    .isPresent();
+        }
+
         /** Whether the number of its calls says nothing, because it may depend on timing. */
         boolean isPerCall() {
             return in.equals(MethodWorkload.BACKGROUND) && ranTwice();
@@ -63,8 +74,9 @@ public record ChangedMethod(
                 return percent() > 0
                         || after.sqlStatements() > before.orElseThrow().sqlStatements();
             }
-            Totals old = before.orElse(new Totals(0, 0, 0, 0));
-            return after.sqlStatements() > old.sqlStatements()
+            Totals old = before.orElse(new Totals(0, 0, 0, 0, 0));
+            return readsMoreRows()
+                    || after.sqlStatements() > old.sqlStatements()
                     || after.instructions() - old.instructions() > old.instructions() / 100
                     || after.objects() - old.objects() > Math.max(old.objects() / 100, after.calls() / 10);
         }
@@ -86,15 +98,32 @@ public record ChangedMethod(
     }
 
     /** The sums over all its calls. */
-    public record Totals(@AtLeast(0) long calls, long instructions, long objects, long sqlStatements) {
+    public record Totals(
+            @AtLeast(0) long calls,
+            long instructions,
+            long objects,
+            long sqlStatements,
+
+            @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            long sqlRows) {
         public static Totals of(MethodCost cost) {
             Counts total = cost.total();
-            return new Totals(cost.calls(), total.instructions(), total.blocks(), total.extra("sql.statements"));
+            return new Totals(
+                    cost.calls(),
+                    total.instructions(),
+                    total.blocks(),
+                    total.extra("sql.statements"),
+                    total.extra("sql.rows"));
         }
 
-        /** The sum in one of its three metrics. */
+        /** The sum in one of its metrics. */
         public long in(MetricId metric) {
-            return metric == Metric.INSTRUCTIONS ? instructions : metric == Metric.BLOCKS ? objects : sqlStatements;
+            return switch (metric.type()) {
+                case INSTRUCTIONS -> instructions;
+                case OBJECTS -> objects;
+                case SQL_ROWS -> sqlRows;
+                default -> sqlStatements;
+            };
         }
     }
 
@@ -140,8 +169,10 @@ public record ChangedMethod(
         return new Excess(
                 cause(),
                 List.of(cause()),
+                metric,
                 new LimitCheck(
-                        Limit.defaultsFor(List.of(metric)).get(0),
+                        // rows have no default limit, and a ceiling treats all four metrics alike
+                        Limit.defaultsFor(List.of(Metric.INSTRUCTIONS)).get(0),
                         now,
                         Optional.of(new Amount(before.in(metric), before.calls())),
                         Optional.empty(),

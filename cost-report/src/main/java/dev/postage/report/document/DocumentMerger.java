@@ -98,8 +98,10 @@ final class DocumentMerger {
                         report.measured().stream().map(it -> it.verdict().exitCode()),
                         report.suites().stream().map(TestSuite::outcome)));
         Stream<ExitCode> methods = all.stream()
-                .flatMap(report -> ChangedMethod.in(report).stream())
-                .map(method -> ExitPolicy.ofMethod(method.fails()));
+                .flatMap(report -> Stream.concat(
+                        ChangedMethod.in(report).stream().map(ChangedMethod::fails),
+                        QueryFinding.in(report).stream().map(QueryFinding::fails)))
+                .map(ExitPolicy::ofMethod);
         boolean failed = all.stream().anyMatch(report -> !report.failed().isEmpty());
         return ExitPolicy.merged(all.stream().map(ReportDocument::outcome), Stream.concat(parts, methods), failed);
     }

@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * One named part of a metric: an SQL statement, a retained type, a kind of lock or a native method.
@@ -21,7 +24,7 @@ import java.util.Set;
  * @param metric the metric that it is a part of
  * @param item its name, which for SQL is text from the measured program
  * @param steady per message, above zero
- * @param likelyNPlusOne whether it is an SQL statement that runs more than once per message
+ * @param likelyNPlusOne whether it is an SQL statement that runs more than once per message, and reads no page or chunk
  * @param replaces the text that this SQL statement had in the baseline, if it has been rewritten
  */
 public record ItemCost(
@@ -42,6 +45,10 @@ public record ItemCost(
     /** The agent's names for sums of different statements, each of which may have run only once. */
     private static final Set<String> CATCH_ALLS = Set.of("(other statements)", "(unknown statements)");
 
+    /** An offset, a limit after a lowest key, or a list of keys. */
+    private static final Pattern PAGE_OR_CHUNK =
+            Pattern.compile("(?i)\\boffset\\b|>=? ?\\?.*\\b(limit|fetch)\\b|\\bin ?\\(\\?");
+
     public ItemCost {
         item = Items.redact(metric.label(), item);
     }
@@ -60,10 +67,21 @@ public record ItemCost(
                 .flatMap(metric -> Items.of(total, metric.label()).entrySet().stream()
                         .filter(item -> item.getValue() > 0)
                         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                        .limit(MAX_PER_METRIC)
+                        .filter(firstOrNew(metric, baseline))
                         .map(item -> of(metric, item.getKey(), new Amount(item.getValue(), messages))))
                 .map(cost -> cost.replacing(replaced))
                 .toList();
+    }
+
+    /** Keeps the first items, and then the first new statements, which may run only once. For one use. */
+    private static Predicate<Map.Entry<String, Long>> firstOrNew(MetricId metric, Optional<Recorded> baseline) {
+        Optional<Set<String>> known = baseline.filter(any -> metric.type() == MetricType.SQL_STATEMENTS)
+                .map(before ->
+                        Items.of(before.figures().steady(), metric.label()).keySet());
+        AtomicInteger kept = new AtomicInteger();
+        return item -> (kept.get() < MAX_PER_METRIC
+                        || known.filter(old -> !old.contains(item.getKey())).isPresent())
+                && kept.incrementAndGet() <= 2 * MAX_PER_METRIC;
     }
 
     static List<ItemCost> largest(List<MetricId> metrics, Counts total, long messages) {
@@ -80,6 +98,7 @@ public record ItemCost(
     public static ItemCost of(MetricId metric, String item, Amount steady) {
         boolean repeated = metric.type() == MetricType.SQL_STATEMENTS
                 && !CATCH_ALLS.contains(item)
+                && !PAGE_OR_CHUNK.matcher(item).find()
                 && steady.compareTo(REPEATED) >= 0;
         return new ItemCost(metric, item, steady, repeated, Optional.empty());
     }

@@ -88,6 +88,7 @@ public record ShardResult(
                 it.changedMethods(),
                 it.benchmarksOverBudget(),
                 it.background(),
+                it.queries(),
                 Optional.of(this)));
     }
 }

@@ -1,7 +1,9 @@
 package dev.postage.report.document;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
  * @param changedMethods the new and changed methods, if the sides are commits
  * @param benchmarksOverBudget the names of the benchmarks that were not measured, to save time
  * @param background those of the notes that only say how the sides were measured, and ask nothing of the reader
+ * @param queries the calls for each item and the lost conditions that the change has added
  * @param shard present if the comparison is one shard of several
  */
 public record Upgrade(
@@ -20,6 +23,7 @@ public record Upgrade(
         @OmittedIfEmpty List<ChangedMethod> changedMethods,
         @OmittedIfEmpty List<String> benchmarksOverBudget,
         @OmittedIfEmpty List<String> background,
+        @OmittedIfEmpty List<QueryFinding> queries,
         Optional<ShardResult> shard) {
 
     public Upgrade {
@@ -28,6 +32,7 @@ public record Upgrade(
         changedMethods = List.copyOf(changedMethods);
         benchmarksOverBudget = List.copyOf(benchmarksOverBudget);
         background = List.copyOf(background);
+        queries = List.copyOf(queries);
     }
 
     /** A whole comparison. */
@@ -37,7 +42,7 @@ public record Upgrade(
             List<ChangedMethod> changedMethods,
             List<String> benchmarksOverBudget,
             List<String> background) {
-        this(jars, notes, changedMethods, benchmarksOverBudget, background, Optional.empty());
+        this(jars, notes, changedMethods, benchmarksOverBudget, background, List.of(), Optional.empty());
     }
 
     /** An upgrade whose notes are all warnings. */
@@ -59,14 +64,29 @@ public record Upgrade(
         this(jars, notes, List.of());
     }
 
+    /** The same with other notes. */
+    public Upgrade withNotes(List<String> all, List<String> inBackground) {
+        return new Upgrade(jars, all, changedMethods, benchmarksOverBudget, inBackground, queries, shard);
+    }
+
+    /** The same with other findings on the changed code. */
+    public Upgrade withChanges(List<ChangedMethod> methods, List<QueryFinding> findings) {
+        return new Upgrade(jars, notes, methods, benchmarksOverBudget, background, findings, shard);
+    }
+
     /** The union of both, without duplicates. */
     Upgrade with(Upgrade other) {
+        Set<List<Object>> seen = new HashSet<>();
         return new Upgrade(
                 union(jars, other.jars),
                 union(notes, other.notes),
                 union(changedMethods, other.changedMethods),
                 union(benchmarksOverBudget, other.benchmarksOverBudget),
-                union(background, other.background));
+                union(background, other.background),
+                union(queries, other.queries).stream()
+                        .filter(each -> seen.add(each.identity()))
+                        .toList(),
+                Optional.empty());
     }
 
     private static <T> List<T> union(List<T> one, List<T> other) {

@@ -52,11 +52,16 @@ public final class WasteSearch {
         List<Waste> waste = Stream.concat(
                         repeats.addTo(byRules, tree, classes::codeOf).stream(), libraries.waste().stream())
                 .filter(each -> !failing || !each.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
-                .filter(each -> !isMarked(each.line()) && !isMarked(each.payer()))
+                .filter(each -> !isMarked(each))
                 .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))
                 .toList();
         return lines.withWaste(
                 repeats.notingOverlap(waste), libraries.hotSpots(cost.figures().messages()));
+    }
+
+    /** Whether a comment silences its line, or the line that pays for it. */
+    public boolean isMarked(Waste waste) {
+        return isMarked(waste.line()) || isMarked(waste.payer());
     }
 
     /** The comment is at the end of the line, or has the line above to itself. */

@@ -1,5 +1,6 @@
 package dev.postage.report.runs;
 
+import dev.postage.agent.counts.ReadPath;
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.UncountedCode;
 import java.util.Optional;
@@ -68,7 +69,8 @@ public final class Observations {
             AWAITED_ANSWERS,
             UncountedCode.IN_BACKGROUND,
             UncountedCode.PASSES,
-            RepeatedCall.ENTRY);
+            RepeatedCall.ENTRY,
+            ReadPath.ENTRY);
 
     private Observations() {}
 

@@ -2,10 +2,12 @@ package dev.postage.agent.collect.process;
 
 import dev.postage.agent.boot.PostageInvocations;
 import dev.postage.agent.boot.PostageLayout;
+import dev.postage.agent.boot.PostageReads;
 import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageUncounted;
 import dev.postage.agent.counts.OptionRedactor;
+import dev.postage.agent.counts.ReadPath;
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.UncountedCode;
 import dev.postage.agent.library.LibraryCheck;
@@ -74,6 +76,10 @@ public final class Fingerprint {
         }
         if (PostageRepeats.first != null) {
             entries.put(RepeatedCall.ENTRY, PostageRepeats.first.findings());
+        }
+        String reads = PostageReads.recorder == null ? "" : PostageReads.recorder.findings();
+        if (!reads.isEmpty()) {
+            entries.put(ReadPath.ENTRY, reads);
         }
         execution.describe(entries);
         arguments(entries);

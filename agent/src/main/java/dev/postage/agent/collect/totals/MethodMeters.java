@@ -47,6 +47,7 @@ public final class MethodMeters {
             "exceptions.frames",
             "file.syncs",
             "file.operations",
+            "sql.rows",
             InclusiveCost.ARRAY_BYTES,
             InclusiveCost.SCAFFOLDING,
             InclusiveCost.SCAFFOLDING_OBJECTS,

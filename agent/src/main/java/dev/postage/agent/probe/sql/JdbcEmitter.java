@@ -61,7 +61,7 @@ final class JdbcEmitter implements MetricEmitter {
             RepeatEmitter.parameter(code, call);
         }
         int operation = called(call);
-        if (operation != JdbcMethods.NONE) {
+        if (operation != JdbcMethods.NONE || advances(call)) {
             code.saveOperands(call);
         }
         if (operation != JdbcMethods.NONE && operation != PostageSql.CREATE) {
@@ -80,7 +80,19 @@ final class JdbcEmitter implements MetricEmitter {
             call(code, "created", "(Ljava/lang/Object;Ljava/lang/String;)V"); // (empty)
         } else if (operation != JdbcMethods.NONE) {
             call(code, "afterCall", "()V");
+        } else if (advances(call)) {
+            code.visitor().visitInsn(Opcodes.DUP); // found
+            code.pushOperand(0); // found, rows
+            code.pushCounter(BuiltInMetric.SQL_ROWS); // found, rows, counts, slot
+            call(code, "advanced", "(ZLjava/lang/Object;[JI)V"); // (empty)
+        } else if (JdbcMethods.isJdbcInterface(call.owner()) && call.name().equals("getGeneratedKeys")) {
+            code.visitor().visitInsn(Opcodes.DUP); // rows
+            call(code, "gotGeneratedKeys", "(Ljava/lang/Object;)V"); // (empty)
         }
+    }
+
+    private static boolean advances(Call call) {
+        return call.owner().equals("java/sql/ResultSet") && call.name().equals("next");
     }
 
     private static int implemented(MetricCode code) {

@@ -2,7 +2,7 @@ package dev.postage.agent.probe.sql;
 
 import dev.postage.agent.boot.PostageSql;
 
-/** Recognises the methods of {@code Statement} and {@code Connection} by name and descriptor. */
+/** Recognises the methods of {@code Statement}, {@code Connection} and {@code ResultSet} by name and descriptor. */
 final class JdbcMethods {
     /** Stands for any other method. */
     static final int NONE = -1;
@@ -24,6 +24,7 @@ final class JdbcMethods {
             case "createStatement" -> returnsObject(descriptor) ? PostageSql.CREATE : NONE;
             case "prepareStatement", "prepareCall" ->
                 takesSql(descriptor) && returnsObject(descriptor) ? PostageSql.CREATE : NONE;
+            case "next" -> descriptor.equals("()Z") ? PostageSql.NEXT : NONE;
             case "commit" -> plain ? PostageSql.COMMIT : NONE;
             case "isValid", "setAutoCommit", "rollback", "setSavepoint", "releaseSavepoint" -> PostageSql.MANAGE;
             default -> NONE;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import jdk.internal.misc.Unsafe;
 import net.bytebuddy.jar.asm.ClassReader;
 
-/** Counts SQL statements and commits at the JDBC interfaces. */
+/** Counts SQL statements, rows and commits at the JDBC interfaces. */
 public final class SqlProbe implements Probe {
     private static final int CONSTANT_CLASS = 7;
 

@@ -2,6 +2,7 @@ package dev.postage.report.compare.sides;
 
 import dev.postage.report.document.Account;
 import dev.postage.report.document.MeasuredPlaces;
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.PlainText;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -34,6 +36,7 @@ public final class Findings {
     private final Set<String> uncheckedModules = new TreeSet<>();
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
+    private final List<QueryFinding> queries = new ArrayList<>();
     private int announced;
     private Upgrade differences = new Upgrade(List.of(), List.of());
     private UnaryOperator<ReportDocument> settlement = UnaryOperator.identity();
@@ -97,6 +100,11 @@ public final class Findings {
     /** The modules whose tests were not all counted on both sides, to which callers add. */
     public Set<String> uncheckedModules() {
         return uncheckedModules;
+    }
+
+    /** What the tests have shown about loops and queries, to which callers add. */
+    public List<QueryFinding> queries() {
+        return queries;
     }
 
     /** Adds the names of benchmarks that the budget did not pay for. */
@@ -167,7 +175,14 @@ public final class Findings {
                 .toList();
         return settlement.apply(MeasuredPlaces.applyTo(new Account(merged())
                 .lacking(List.copyOf(uncheckedModules))
-                .of(new Upgrade(differences.jars(), all, differences.changedMethods(), overBudget, background))));
+                .of(new Upgrade(
+                        differences.jars(),
+                        all,
+                        differences.changedMethods(),
+                        overBudget,
+                        background,
+                        queries,
+                        Optional.empty()))));
     }
 
     private static ReportDocument of(List<ScenarioResult> results) {

@@ -3,6 +3,7 @@ package dev.postage.report.compare.suites;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.SuiteReads;
 import dev.postage.report.measure.RunBudget;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
@@ -81,6 +82,11 @@ public record CountedSuites(
             }
         }
         return unmatched;
+    }
+
+    /** Where the main code of all modules used a database or a server. */
+    public SuiteReads reads() {
+        return suites.values().stream().map(SuiteCost::reads).reduce(SuiteReads.NONE, SuiteReads::plus);
     }
 
     /** The effort of running the tests, as {@link RunBudget} weighs it. */

@@ -44,6 +44,7 @@ public final class MovedTests {
                 before.code(),
                 before.testCode(),
                 before.methodCosts(),
+                before.itemReads(),
                 before.notes());
     }
 

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 public record SavedMethodCosts(
         List<MethodKey> methods, Map<String, Map<String, String>> rows, Map<String, String> background) {
     private static final List<String> EVENTS = Stream.concat(
-                    Stream.of(InclusiveCost.ARRAY_BYTES, InclusiveCost.DEFERRED, InclusiveCost.MOCK_CALLS),
+                    Stream.of(InclusiveCost.ARRAY_BYTES, InclusiveCost.DEFERRED, InclusiveCost.MOCK_CALLS, "sql.rows"),
                     MethodCost.JUDGED_EVENTS.stream())
             .toList();
 

@@ -4,6 +4,9 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.cost.code.BuiltCode;
+import dev.postage.report.cost.code.ItemCall;
+import dev.postage.report.cost.code.ItemCalls;
+import dev.postage.report.cost.code.MainCode;
 import dev.postage.report.cost.code.TestCodeUse;
 import dev.postage.report.cost.suite.SuiteCost;
 import java.util.LinkedHashMap;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
  * @param unfinished the tests that were counted only up to a failure
  * @param ran the tests that passed or failed
  * @param missing the tests that passed, but have no counts
+ * @param itemReads the {@link ItemCall#traces} of the reads that its tests made for each item
  * @param notes what Postage changed about the build
  */
 public record SavedSuites(
@@ -37,6 +41,7 @@ public record SavedSuites(
         BuiltCode code,
         TestCodeUse testCode,
         SavedMethodCosts methodCosts,
+        List<String> itemReads,
         List<String> notes) {
 
     /** Turns counts into baselines. */
@@ -63,6 +68,7 @@ public record SavedSuites(
                 TestCodeUse.of(
                         counted.suites().values().stream().map(SuiteCost::code).toList()),
                 SavedMethodCosts.of(counted.suites()),
+                ItemCall.traces(ItemCalls.in(counted.reads().paths(), MainCode.of(counted.classes()))),
                 counted.build().adjustments().notes());
     }
 
@@ -75,7 +81,18 @@ public record SavedSuites(
             }
         });
         return new SavedSuites(
-                all, troubles, failing, unfinished, ran, skipped, missing, code, testCode, methodCosts, notes);
+                all,
+                troubles,
+                failing,
+                unfinished,
+                ran,
+                skipped,
+                missing,
+                code,
+                testCode,
+                methodCosts,
+                itemReads,
+                notes);
     }
 
     /** The same with only the counts of a further run, whose table of methods extends this one's. */
@@ -93,6 +110,7 @@ public record SavedSuites(
                 code,
                 testCode,
                 SavedMethodCosts.of(suites, methodCosts.methods()),
+                itemReads,
                 notes);
     }
 
@@ -118,6 +136,7 @@ public record SavedSuites(
                 new BuiltCode(built),
                 testCode,
                 methodCosts,
+                itemReads,
                 notes);
     }
 

@@ -31,6 +31,11 @@ import org.objectweb.asm.tree.analysis.SourceValue;
 /** Finds the instructions that produce each operand in a method, looking through local variables. */
 final class ValueFlow extends SourceInterpreter {
     final List<AbstractInsnNode> code;
+    final ControlFlow paths = new ControlFlow();
+
+    /** What stands for each parameter, starting with the receiver. */
+    final List<AbstractInsnNode> parameters = new ArrayList<>();
+
     private final MethodNode method;
     private final Map<AbstractInsnNode, List<? extends SourceValue>> operands = new HashMap<>();
 
@@ -39,7 +44,18 @@ final class ValueFlow extends SourceInterpreter {
         this.method = method;
         code = List.of(method.instructions.toArray());
         try {
-            new Analyzer<>(this).analyze("this", method);
+            new Analyzer<>(this) {
+                @Override
+                protected void newControlFlowEdge(int from, int to) {
+                    paths.add(from, to, false);
+                }
+
+                @Override
+                protected boolean newControlFlowExceptionEdge(int from, int to) {
+                    paths.add(from, to, true);
+                    return true;
+                }
+            }.analyze("this", method);
         } catch (AnalyzerException unverifiable) {
             operands.clear();
         }
@@ -136,7 +152,8 @@ final class ValueFlow extends SourceInterpreter {
 
     @Override
     public SourceValue newParameterValue(boolean ofInstance, int local, Type type) {
-        return new SourceValue(type.getSize(), new TypeInsnNode(NOP, type.getInternalName()));
+        parameters.add(new TypeInsnNode(NOP, type.getInternalName()));
+        return new SourceValue(type.getSize(), parameters.get(parameters.size() - 1));
     }
 
     @Override

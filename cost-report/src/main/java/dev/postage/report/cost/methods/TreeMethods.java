@@ -22,7 +22,7 @@ public final class TreeMethods {
     private static final int MAX_DEPTH = 2_900;
     private static final int MAX_PATHS = 500_000;
 
-    private static final Set<String> EVENTS = Set.of("sql.statements", "http.calls", "socket.roundtrips");
+    private static final Set<String> EVENTS = Set.of("sql.statements", "sql.rows", "http.calls", "socket.roundtrips");
 
     private final Function<String, Optional<byte[]>> classFiles;
     private final Map<String, Optional<LambdaOwners>> lambdas = new HashMap<>();

@@ -42,6 +42,7 @@ import java.util.stream.Collectors;
  * @param outside the rest of their work; empty unless every counts file has it
  * @param background what the main code's methods cost on the threads that worked for no row
  * @param watched what the agent saw while it looked for repeated work
+ * @param reads where the main code used a database or a server
  * @param whyIncomplete the problems that may affect any row, as sentences that name the code or file
  */
 public record SuiteCost(
@@ -63,6 +64,7 @@ public record SuiteCost(
         Optional<OutsideWork> outside,
         List<InclusiveCost> background,
         List<RepeatedCall> watched,
+        SuiteReads reads,
         List<String> whyIncomplete) {
 
     /** Whether the rows can be saved and can pass a limit. */
@@ -152,6 +154,7 @@ public record SuiteCost(
                 otherWork,
                 background,
                 watched,
+                reads,
                 whyIncomplete);
     }
 }

@@ -4,6 +4,7 @@ import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.code.ListSearches;
+import dev.postage.report.cost.code.Loops;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -65,6 +66,7 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
         List<SourceSite> repeated = cost.sites().keySet().stream()
                 .filter(site ->
                         added > 0 && cost.sites().get(site).extra(InclusiveCost.MOCK_CALLS) > 1 && isInLoop(site))
+                .filter(site -> !Loops.takesBatches(method.code(), MethodCost.lineAndCallee(site)))
                 .toList();
         return repeated.stream()
                 .filter(site -> method.changedLines().contains(site.line()) || added > cost.calls())

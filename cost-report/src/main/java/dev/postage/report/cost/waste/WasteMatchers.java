@@ -3,6 +3,7 @@ package dev.postage.report.cost.waste;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.Scaffolding;
 import dev.postage.report.cost.code.LogArguments;
+import dev.postage.report.cost.code.Loops;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -107,6 +108,7 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
             return Optional.empty();
         }
         return loopAround(call)
+                .filter(loop -> !Loops.takesBatches(code.apply(loop.method()), MethodCost.lineAndCallee(loop.site())))
                 .map(OwnCall::place)
                 .map(loop -> new Occurrence(
                         loop,

@@ -27,7 +27,7 @@ public enum WasteRule {
     CALL_IN_LOOP(
             "call-in-loop",
             "A loop repeats one call that runs SQL, sends an HTTP request or waits for a peer, at least "
-                    + WasteMatchers.MIN_REPEATS + " times per message.",
+                    + WasteMatchers.MIN_REPEATS + " times per message. Pages, chunks and retries are left out.",
             WasteMatchers::callsInLoops),
     UNUSED_LOG_MESSAGE(
             "unused-log-message",

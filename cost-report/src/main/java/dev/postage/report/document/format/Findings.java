@@ -6,9 +6,11 @@ import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Measured;
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.Finding.Place;
+import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.section.size.SizeDiagnosis;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.ChangedMethodWords;
@@ -31,6 +33,7 @@ final class Findings {
     static List<Finding> of(ReportDocument report) {
         Map<Place, Finding> byPlace = new LinkedHashMap<>();
         Stream.of(
+                        QueryFinding.in(report).stream().flatMap(Findings::of),
                         report.measured().stream()
                                 .filter(measured -> Account.of(measured) != Account.Result.ACCEPTED)
                                 .flatMap(Findings::of),
@@ -42,6 +45,17 @@ final class Findings {
                 .sorted(Comparator.comparing(finding -> finding.level() == Finding.Level.NOTICE))
                 .forEach(finding -> byPlace.merge(finding.place(), finding, Finding::plus));
         return List.copyOf(byPlace.values());
+    }
+
+    private static Stream<Finding> of(QueryFinding query) {
+        LineCost line = query.waste().line();
+        return Stream.of(new Finding(
+                        new Place(line.className(), line.method(), line.file(), line.line()),
+                        line.description(),
+                        List.of(query.cause()),
+                        QuerySections.sentences(query.waste()),
+                        query.fails() ? Finding.Level.CULPRIT : Finding.Level.NOTICE))
+                .filter(any -> !line.file().isEmpty());
     }
 
     private static Stream<Finding> of(ChangedMethod method) {

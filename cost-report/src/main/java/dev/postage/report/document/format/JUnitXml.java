@@ -2,10 +2,12 @@ package dev.postage.report.document.format;
 
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Measured;
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
 import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.text.ChangedMethodWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.VerdictFormatter;
@@ -49,6 +51,13 @@ public final class JUnitXml {
         List<TestCase> cases = Stream.of(
                         report.scenarios().stream().map(entry -> testCase(entry, report.fingerprint())),
                         report.suites().stream().map(suite -> testCase(suite, report)),
+                        QueryFinding.in(report).stream()
+                                .filter(QueryFinding::fails)
+                                .map(query -> new TestCase(
+                                        query.waste().line().position(),
+                                        Outcome.FAILURE,
+                                        String.join(" ", QuerySections.sentences(query.waste())),
+                                        "")),
                         ChangedMethod.in(report).stream()
                                 .filter(ChangedMethod::fails)
                                 .map(ChangedMethodWords::new)

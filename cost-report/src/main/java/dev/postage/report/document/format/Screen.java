@@ -180,10 +180,11 @@ record Screen(int rows, int parts, Detail detail) {
                 && !list.label().isEmpty()
                 && !listsLines(list)
                 && list.content().stream()
-                        .noneMatch(part ->
-                                (part instanceof Table table && table.noun().equals(Content.BROKEN_LIMIT))
-                                        || (part instanceof Block.Items items
-                                                && items.noun().equals(Content.NOTE)));
+                        .noneMatch(part -> (part instanceof Table table
+                                        && Set.of(Content.BROKEN_LIMIT, Content.STATEMENT)
+                                                .contains(table.noun()))
+                                || (part instanceof Block.Items items
+                                        && items.noun().equals(Content.NOTE)));
     }
 
     /** The expensive lines are what the user asked for, so everything else makes room for them. */

@@ -1,5 +1,6 @@
 package dev.postage.report.document.format;
 
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Page;
@@ -140,7 +141,8 @@ public final class TerminalReport {
                 ReportSections.comparesCommits(report) && report.measured().isEmpty();
         if ((failures > 0 || onlyTests || (report.hasOnlySuites() && ReportSections.hasNotices(report)))
                 && report.timings().isEmpty()) {
-            return Screen.fit(onlyTests ? 1 : parts, body, ending);
+            boolean withQuery = failures > 1 && QueryFinding.in(report).stream().anyMatch(QueryFinding::fails);
+            return Screen.fit(!onlyTests ? parts : withQuery ? 2 : 1, body, ending);
         }
         List<Section> withoutLines = decisions.subList(verbosity.lines() > 0 ? 1 : 0, decisions.size());
         return whole.apply(Screen.LARGEST, withoutLines).lines().count() <= Screen.MOST_LINES

@@ -17,6 +17,9 @@ public final class Content {
     /** The noun of a table that always keeps its first rows. */
     public static final String CHANGED_METHOD = "changed method";
 
+    /** The noun of a table of the SQL that fails a test, of which every screen shows a row. */
+    public static final String STATEMENT = "statement";
+
     /** The noun of a list of sentences. */
     public static final String NOTE = "note";
 

@@ -2,7 +2,9 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Judgement;
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.ChangedMethodWords;
 import dev.postage.report.document.text.Headline;
@@ -34,7 +36,10 @@ public final class EarlyVerdict {
                 .filter(measured -> measured.verdict() == Judgement.Word.BREACH)
                 .map(measured -> measured.name() + ": " + Headline.of(measured));
         Stream<String> failed = report.failed().stream().map(failure -> failure.name() + ": " + failure.failure());
-        return Stream.of(causes, methods, scenarios, failed)
+        Stream<String> queries = QueryFinding.in(report).stream()
+                .filter(QueryFinding::fails)
+                .map(query -> QuerySections.sentences(query.waste()).get(0));
+        return Stream.of(queries, causes, methods, scenarios, failed)
                 .flatMap(sentences -> sentences)
                 .toList();
     }

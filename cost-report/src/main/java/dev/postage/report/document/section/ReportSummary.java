@@ -1,8 +1,10 @@
 package dev.postage.report.document.section;
 
+import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Judgement;
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.TestSuite;
@@ -41,9 +43,13 @@ final class ReportSummary {
                                         ? "Higher costs were accepted"
                                         : anyDoubled(report)
                                                 ? "A changed method costs at least twice as much"
-                                                : "All limits are met";
+                                                : anyReadsMore(report)
+                                                        ? "A query reads more rows"
+                                                        : "All limits are met";
             case LIMIT_BREACHED ->
-                report.suites().isEmpty() ? "A message costs more than its limit" : "A limit is broken";
+                QueryFinding.in(report).stream().anyMatch(QueryFinding::fails)
+                        ? "A read grows with the data"
+                        : report.suites().isEmpty() ? "A message costs more than its limit" : "A limit is broken";
             case NOT_COMPARABLE -> "Some costs could not be checked";
             case IMPROVED -> "Messages cost less than before";
             default -> "Not everything could be measured";
@@ -59,6 +65,7 @@ final class ReportSummary {
                 anyUnchecked(report)
                                 || accepted(report) > 0
                                 || anyDoubled(report)
+                                || anyReadsMore(report)
                                 || new Account(report).largeGrowth().findAny().isPresent()
                         ? Tone.WARNING
                         : Tone.GOOD;
@@ -80,6 +87,10 @@ final class ReportSummary {
     private static boolean anyDoubled(ReportDocument report) {
         return ChangedMethod.in(report).stream()
                 .anyMatch(method -> method.doubled().isPresent() || method.repeatsMock());
+    }
+
+    private static boolean anyReadsMore(ReportDocument report) {
+        return QueryFinding.in(report).stream().anyMatch(QueryFinding::readsMore);
     }
 
     private static long accepted(ReportDocument report) {
@@ -150,7 +161,16 @@ final class ReportSummary {
             parts.add(PlainText.counted(higher, changed > 0 ? "method" : "changed method")
                     + (higher == 1 ? " costs more" : " cost more"));
         }
+        parts.addAll(queryCount(report, ItemWaste.READ, "new N+1 read"));
+        parts.addAll(queryCount(report, QueryFinding.LOST_CONDITION, "lost condition"));
         return String.join("; ", parts);
+    }
+
+    private static List<String> queryCount(ReportDocument report, String rule, String noun) {
+        long count = QueryFinding.in(report).stream()
+                .filter(query -> query.waste().rule().equals(rule))
+                .count();
+        return count == 0 ? List.of() : List.of(PlainText.counted(count, noun));
     }
 
     private static String methodCounts(Account account, int changed, boolean inShard) {

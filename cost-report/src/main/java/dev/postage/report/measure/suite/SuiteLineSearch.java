@@ -2,12 +2,15 @@ package dev.postage.report.measure.suite;
 
 import dev.postage.report.cost.code.BuiltCode;
 import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.ItemCalls;
+import dev.postage.report.cost.code.MainCode;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestedLines;
 import dev.postage.report.cost.suite.TestedLines.Line;
 import dev.postage.report.cost.waste.ChangedLineWaste;
+import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.MethodLines;
@@ -18,6 +21,7 @@ import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceVersion;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,7 +82,22 @@ public record SuiteLineSearch(
                 .distinct()
                 .limit(MAX_METHODS)
                 .toList();
-        return new SuiteLineCosts(total, shown, repeats.notingOverlap(advice), methods);
+        return new SuiteLineCosts(
+                total,
+                shown,
+                Stream.concat(loops(suite), repeats.notingOverlap(advice).stream())
+                        .toList(),
+                methods);
+    }
+
+    /** The calls for each item, the reads first. Each loop is listed once. */
+    private Stream<Waste> loops(SuiteCost suite) {
+        Set<List<Object>> seen = new HashSet<>();
+        return ItemCalls.in(suite.reads().paths(), new MainCode(suite.code().files().loaded().stream())).stream()
+                .sorted(Comparator.comparing(call -> !call.reads()))
+                .map(ItemWaste::of)
+                .filter(waste -> !search.isMarked(waste) && noAdvice.stream().noneMatch(waste::isAt))
+                .filter(waste -> seen.add(List.of(waste.rule(), waste.line().position())));
     }
 
     /** Compared with an empty project, every line is a changed one. */

@@ -14,6 +14,7 @@ import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.suite.OutsideWork;
 import dev.postage.report.cost.suite.ProcessCost;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.SuiteReads;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.files.TextFile;
@@ -64,6 +65,7 @@ public final class SuiteReader {
     private final Map<MethodKey, TestCost> setUps = new HashMap<>();
     private final List<InclusiveCost> background = new ArrayList<>();
     private final List<RepeatedCall> watched = new ArrayList<>();
+    private SuiteReads reads = SuiteReads.NONE;
     private final CountingProblems problems = new CountingProblems();
     private final CodeReader code = new CodeReader();
     private final CallTreeBuilder paths = new CallTreeBuilder();
@@ -160,6 +162,7 @@ public final class SuiteReader {
         Optional.ofNullable(counts.fingerprint().get(Observations.LIBRARY_WARNINGS))
                 .ifPresent(libraryWarnings::add);
         watched.addAll(RepeatedCall.in(counts.fingerprint()));
+        reads = reads.plus(SuiteReads.in(counts.fingerprint()));
         addMetrics(counts, decoder);
         problems.add(counts, rows);
         SuiteCallTree.add(counts, paths);
@@ -287,6 +290,7 @@ public final class SuiteReader {
                         .filter(all -> all.jvms() == files.size() && unfinished.isEmpty()),
                 List.copyOf(background),
                 List.copyOf(watched),
+                reads,
                 Stream.concat(problems.ofWholeSuite(project.files()), missing).toList());
     }
 

@@ -31,7 +31,7 @@ public final class DoublingRule {
             "doubled method",
             "A changed method gets a notice, and fails with `--strict`, if it costs " + FACTOR
                     + " times as much, by at least " + MIN_INSTRUCTIONS + " instructions, " + MIN_OBJECTS
-                    + " objects or one query for each call.",
+                    + " objects, one query or one row for each call.",
             it -> !it.rule().tookOverWork(it.method(), it.metric())
                     && !it.rule().isDueToCallee(it.method(), it.metric()));
 
@@ -39,6 +39,8 @@ public final class DoublingRule {
     public record Growth(DoublingRule rule, MethodKey method, MetricId metric) {}
 
     private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow();
+
+    private static final MetricId ROWS = MetricId.parse("sql.rows").orElseThrow();
 
     private final MethodWorkload work;
 
@@ -83,6 +85,10 @@ public final class DoublingRule {
 
     private Optional<MetricId> metricOf(MethodKey method) {
         return doubles(method, SQL, 1)
+                // a first query is a statement, and work on other threads reads whatever has arrived
+                .or(() -> doubles(method, ROWS, 1)
+                        .filter(any -> !work.isBackground()
+                                && ROWS.of(work.before(method).total()) > 0))
                 .or(() -> doubles(method, Metric.INSTRUCTIONS, MIN_INSTRUCTIONS))
                 // objects that save instructions are a trade, such as an index
                 .or(() -> doubles(method, Metric.BLOCKS, MIN_OBJECTS)

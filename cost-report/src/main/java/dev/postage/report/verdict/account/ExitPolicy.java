@@ -69,7 +69,7 @@ public record ExitPolicy(
         return stillBroken ? before : otherwise;
     }
 
-    /** The exit code of a changed method, given whether its doubling fails. */
+    /** The exit code of a changed method, given whether its doubling or its way of reading fails. */
     public static ExitCode ofMethod(boolean fails) {
         return fails ? ExitCode.LIMIT_BREACHED : ExitCode.WITHIN_LIMITS;
     }

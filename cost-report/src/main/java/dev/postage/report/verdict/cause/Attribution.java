@@ -2,6 +2,8 @@ package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.CodeChange;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The change that explains the growth of one row.
@@ -11,6 +13,16 @@ import java.util.List;
  * @param others the remaining changes that may have a part in it
  */
 record Attribution(CodeChange cause, boolean measured, List<CodeChange> contributors, List<CodeChange> others) {
+    /** The same growth with a likelier cause. The present one remains a possibility. */
+    Attribution inFavourOf(CodeChange likelier) {
+        Predicate<CodeChange> further = change -> !change.equals(likelier);
+        return new Attribution(
+                likelier,
+                measured,
+                contributors.stream().filter(further).toList(),
+                Stream.concat(Stream.of(cause), others.stream().filter(further)).toList());
+    }
+
     Attribution asPossible() {
         return new Attribution(cause, false, List.of(), others);
     }

@@ -1,6 +1,7 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.CompiledClass;
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -27,15 +28,21 @@ final class ChangeCosts {
     private static final Pattern CHECK =
             Pattern.compile(".*#((require|check|assert|not|non|is|has)[A-Z]\\w*|size|length)");
 
+    /** Parts of the names of the annotations that decide which SQL runs. */
+    private static final List<String> PERSISTENCE = List.of(
+            "/persistence/", "/hibernate/annotations/", "/springframework/data/", "/Transactional;", "/Cacheable;");
+
     private final SuiteChanges changes;
     private final Base base;
     private final MethodTotals totals;
     private final Map<MethodKey, MethodKey> owners;
+    private final List<CompiledClass> classes;
 
     ChangeCosts(SuiteChanges changes, SuiteCost suite, Base base, MethodTotals totals) {
         this.changes = changes;
         this.base = base;
         this.totals = totals;
+        this.classes = suite.code().files().loaded();
         this.owners = suite.code()
                 .files()
                 .owners(changes.code().stream().map(CodeChange::key).toList());
@@ -106,6 +113,34 @@ final class ChangeCosts {
                         .allMatch(site -> CHECK.matcher(site.getKey().callee()).matches()
                                 && 20 * site.getValue().instructions()
                                         < cost.growth().instructions());
+    }
+
+    /** Whether a method has changed lines, and all its SQL comes from the others. */
+    boolean editRunsNoSql(ChangeCost cost) {
+        EditedMethod edited = editOf(cost.change());
+        return edited != null
+                && !edited.changedLines().isEmpty()
+                && cost.now().sites().entrySet().stream()
+                        .noneMatch(site ->
+                                edited.changedLines().contains(site.getKey().line())
+                                        && site.getValue().extra("sql.statements") > 0);
+    }
+
+    /** Whether a change has no new code, and is in a class with annotations that decide which SQL runs. */
+    boolean mayChangeMapping(CodeChange change) {
+        EditedMethod edited = editOf(change);
+        boolean declarative = change.kind() == CodeChange.Kind.DECLARATION
+                || (change.kind() == CodeChange.Kind.CHANGED
+                        && (changes.reach().isDeclarative(change)
+                                || (edited != null && edited.changedLines().isEmpty())));
+        return declarative
+                && classes.stream()
+                        .filter(type -> type.name().equals(change.key().className()))
+                        .anyMatch(type -> PERSISTENCE.stream().anyMatch(type::mentions));
+    }
+
+    private EditedMethod editOf(CodeChange change) {
+        return base.edits().get(owners.getOrDefault(change.key(), change.key()));
     }
 
     /** The instructions of a method, without those of its calls on unchanged lines. */

@@ -1,6 +1,7 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
@@ -117,7 +118,24 @@ public final class MeasuredRules implements CauseFinder {
         if (cause.isEmpty() && row.isRequest() && row.test().cost().inclusive().isEmpty()) {
             cause = ofTests.measuredAmong(changes.ranBy(row));
         }
-        return new GrownRow(row, size, inRow, cause, facts);
+        return new GrownRow(row, size, inRow, cause.map(it -> withMappingFirst(it, row, inRow)), facts);
+    }
+
+    /** If the edited lines run no SQL, more statements are more likely due to an association or an annotation. */
+    private Attribution withMappingFirst(Attribution blamed, OwnGrowth row, List<ChangeCost> inRow) {
+        boolean moreSql =
+                Severity.ranked(row.grown()).get(0).limit().measure().id().type() == MetricType.SQL_STATEMENTS;
+        if (!moreSql
+                || inRow.stream()
+                        .noneMatch(cost -> cost.change().equals(blamed.cause())
+                                && facts.costs().editRunsNoSql(cost))) {
+            return blamed;
+        }
+        return facts.suspects().of(row, /* remote= */ false).stream()
+                .filter(facts.costs()::mayChangeMapping)
+                .findFirst()
+                .map(blamed::inFavourOf)
+                .orElse(blamed);
     }
 
     /** What the changes cost in a row. One that only adds a cheap check is left out, unless nothing else is to blame. */

@@ -7,6 +7,7 @@ import dev.postage.report.verdict.account.BackgroundRule;
 import dev.postage.report.verdict.account.DoublingRule;
 import dev.postage.report.verdict.account.ExitPolicy;
 import dev.postage.report.verdict.account.OutsideGrowth;
+import dev.postage.report.verdict.account.QueryRules;
 import dev.postage.report.verdict.account.ShardPolicy;
 import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.GrowthRule;
@@ -21,7 +22,12 @@ public final class SuiteRules {
     public static final List<Rule<?>> BETWEEN_COMMITS = listOf(
             List.of(SuiteBooks.FAILING_TEST, SuiteBooks.NEW_TEST, WideLimits.ANY_RUN),
             GrowthRule.BETWEEN_COMMITS,
-            List.of(DoublingRule.RULE, BackgroundRule.RULE, OutsideGrowth.BACKGROUND_TOTAL));
+            List.of(
+                    QueryRules.READ_FOR_EACH_ITEM,
+                    QueryRules.LOST_CONDITION,
+                    DoublingRule.RULE,
+                    BackgroundRule.RULE,
+                    OutsideGrowth.BACKGROUND_TOTAL));
 
     /** For a baseline of version 8 or later. */
     public static final List<Rule<?>> SINCE_SAVING = listOf(

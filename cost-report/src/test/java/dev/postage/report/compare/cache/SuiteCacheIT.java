@@ -59,6 +59,7 @@ final class SuiteCacheIT {
                     Map.of("TillTest", Set.of("lists"), "DeskTest", Set.of("<init>")),
                     Map.of()),
             new SavedMethodCosts(List.of(), Map.of(), Map.of()),
+            List.of("select ?"),
             List.of("A note."));
 
     private static final String ADD_SUBMODULE =

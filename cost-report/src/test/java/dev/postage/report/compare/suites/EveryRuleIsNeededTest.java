@@ -6,6 +6,7 @@ import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.account.QueryRules;
 import dev.postage.report.verdict.account.ShardPolicy;
 import dev.postage.report.verdict.suite.SuiteRules;
 import java.lang.reflect.Field;
@@ -27,9 +28,12 @@ final class EveryRuleIsNeededTest {
     @TempDir
     private Path folder;
 
-    /** {@link ShardsTest} has the case for merged shards. */
+    /** {@link ShardsTest} has the case for merged shards, and {@code QueryComparisonTest} those for queries. */
     static Stream<Named<Rule<?>>> rules() {
-        return SuiteRules.all().filter(rule -> !rule.equals(ShardPolicy.RULE)).map(rule -> Named.of(rule.name(), rule));
+        return SuiteRules.all()
+                .filter(rule -> !List.of(ShardPolicy.RULE, QueryRules.READ_FOR_EACH_ITEM, QueryRules.LOST_CONDITION)
+                        .contains(rule))
+                .map(rule -> Named.of(rule.name(), rule));
     }
 
     @ParameterizedTest

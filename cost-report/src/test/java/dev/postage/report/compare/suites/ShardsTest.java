@@ -48,7 +48,7 @@ final class ShardsTest {
         return VerdictTableTest.cases()
                 .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint).*"))
                 .filter(each ->
-                        !each.get()[1].toString().matches("(?=.*verdict=exit 0).*base=a (lost|[^;]*overflows);.*"))
+                        !each.get()[1].toString().matches("(?=.*verdict=exit 0).*base=a\\b[^;]*(lost|overflows);.*"))
                 .filter(each -> !each.get()[1].toString().matches("(?=.*then runs=nothing).*m0=\\w+ edited.*"))
                 .filter(each -> each.get()[1].toString().matches(".*(base|now)=[^,]*;.*"));
     }

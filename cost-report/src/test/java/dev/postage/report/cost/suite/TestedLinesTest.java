@@ -181,6 +181,7 @@ final class TestedLinesTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                SuiteReads.NONE,
                 List.of()));
     }
 

@@ -74,7 +74,9 @@ public final class AcceptSections {
         Acceptance.Given given = cost.given().orElseThrow();
         return new Block.Paragraph(Text.code(cost.cause())
                 .then(others + verb + given.ceiling() + " that commit " + given.commit() + " accepts: "
-                        + MetricWords.change(cost.metric(), cost.before(), cost.now())
+                        + (cost.before().equals(cost.now())
+                                ? "a cost that grows with the data"
+                                : MetricWords.change(cost.metric(), cost.before(), cost.now()))
                         + (cost.row().equals(cost.cause()) ? "" : " in " + cost.row())));
     }
 }

@@ -3,9 +3,11 @@ package dev.postage.report.document.section.comparison;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Cell;
@@ -24,6 +26,7 @@ import dev.postage.report.verdict.accept.Acceptance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +40,7 @@ import java.util.stream.Stream;
 public final class ChangedMethodSections {
     private static final int MAX_NAMED = 3;
     private static final Set<MetricType> COLUMNS =
-            Set.of(MetricType.INSTRUCTIONS, MetricType.OBJECTS, MetricType.SQL_STATEMENTS);
+            Set.of(MetricType.INSTRUCTIONS, MetricType.OBJECTS, MetricType.SQL_STATEMENTS, MetricType.SQL_ROWS);
     private static final Text NOTICE = Text.of("notice").in(Tone.WARNING);
 
     private final ReportDocument report;
@@ -48,6 +51,9 @@ public final class ChangedMethodSections {
 
     /** The metric that fails a method, by the same name, if the table has no column for it. */
     private final Map<String, MetricId> unseen = new HashMap<>();
+
+    /** The causes of reads that grow with the data, by the same name. */
+    private final Set<String> reading = new HashSet<>();
 
     public ChangedMethodSections(ReportDocument report) {
         this.report = report;
@@ -66,6 +72,10 @@ public final class ChangedMethodSections {
                 unseen.put(name, each.metric());
             }
         }
+        QueryFinding.in(report).stream().filter(QueryFinding::readsMore).forEach(query -> {
+            reading.add(query.cause());
+            marks.putIfAbsent(query.cause(), NOTICE);
+        });
         ChangedMethod.in(report).stream()
                 .filter(method -> method.costs().stream().anyMatch(ChangedMethod.Compared::hasGrown))
                 .forEach(method -> unseen.remove(method.cause()));
@@ -103,7 +113,7 @@ public final class ChangedMethodSections {
         Table table = Table.light().listing(Content.CHANGED_METHOD);
         table.header()
                 .text(Content.CHANGED_METHOD, "in")
-                .numbers("calls", "instructions/call", "objects/call", "SQL/call", "total")
+                .numbers("calls", "instructions/call", "objects/call", "SQL/call", "rows/call", "total")
                 .text("");
         for (ChangedMethod method : measured) {
             ChangedMethodWords words = new ChangedMethodWords(method);
@@ -118,11 +128,23 @@ public final class ChangedMethodSections {
                                     perCall(cost, ChangedMethod.Totals::instructions),
                                     perCall(cost, ChangedMethod.Totals::objects),
                                     perCall(cost, ChangedMethod.Totals::sqlStatements)
-                                            .replaceFirst("^0$", ""))
-                            .add(Cell.number(words.change(cost)).in(cost.percent() < 0 ? Tone.IMPROVED : Tone.PLAIN))
+                                            .replaceFirst("^0$", ""),
+                                    cost.readsMoreRows() ? perCall(cost, ChangedMethod.Totals::sqlRows) : "")
+                            .add(total(method, cost))
                             .add(Cell.text(cost.moved() ? Text.of("moved") : mark(method, cost))));
         }
         return table.withoutEmptyColumns();
+    }
+
+    /** An embedded database or a persistence context gets cheaper when it is asked the wrong way, which is no gain. */
+    private Cell total(ChangedMethod method, ChangedMethod.Compared cost) {
+        boolean queried = cost.before().filter(old -> old.sqlStatements() > 0).isPresent();
+        if (cost.percent() < 0
+                && (cost.readsMoreRows() || reading.contains(method.cause()) || (queried && !reading.isEmpty()))) {
+            return Cell.number("reads more");
+        }
+        return Cell.number(new ChangedMethodWords(method).change(cost))
+                .in(cost.percent() < 0 ? Tone.IMPROVED : Tone.PLAIN);
     }
 
     private static String perCall(ChangedMethod.Compared cost, ToLongFunction<ChangedMethod.Totals> metric) {
@@ -139,7 +161,7 @@ public final class ChangedMethodSections {
      * grew.
      */
     private Text mark(ChangedMethod method, ChangedMethod.Compared cost) {
-        if (!cost.hasGrown() && !method.repeatsMock()) {
+        if (!cost.hasGrown() && !method.repeatsMock() && !reading.contains(method.cause())) {
             return Optional.ofNullable(unseen.get(method.cause()))
                     .map(metric -> marks.get(method.cause()).then(" (" + MetricWords.name(metric) + ")"))
                     .orElse(Text.EMPTY);
@@ -162,7 +184,13 @@ public final class ChangedMethodSections {
     private Stream<Text> advice() {
         Map<String, List<String>> places = new LinkedHashMap<>();
         for (ChangedMethod method : measured) {
-            method.advice()
+            method.advice().stream()
+                    .filter(advice -> QueryFinding.in(report).stream()
+                            .noneMatch(query -> ItemWaste.replaces(
+                                    query.waste(),
+                                    advice.rule(),
+                                    method.code().className(),
+                                    method.code().method().orElse(""))))
                     .forEach(advice -> places.computeIfAbsent(
                                     advice.problem() + " " + advice.remedy(), any -> new ArrayList<>())
                             .add(method.code().file().orElse("") + ":" + advice.line()));

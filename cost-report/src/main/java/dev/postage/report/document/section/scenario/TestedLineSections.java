@@ -2,6 +2,7 @@ package dev.postage.report.document.section.scenario;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.suite.TestedLines.Line;
+import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.cost.waste.RepeatedWork;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.ItemCost;
@@ -16,6 +17,7 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.section.table.ItemTables;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.Savings;
@@ -53,6 +55,12 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
         return report.suites().stream()
                 .flatMap(suite -> suite.lines().map(lines -> new TestedLineSections(suite, lines)).stream())
                 .toList();
+    }
+
+    /** The loops that read or write for each item, whose cost small tests do not show. */
+    public Section loops(boolean all) {
+        return QuerySections.existing(
+                lines.advice(), all ? Integer.MAX_VALUE : USUAL_STATEMENTS, suite.withLabel("Calls for each item"));
     }
 
     /** The most expensive lines, and those whose advice saves most. On a page, they follow the source. */
@@ -94,8 +102,16 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
     }
 
     private Optional<Line> lineOf(Waste waste) {
+        boolean listed = ItemWaste.isOne(waste)
+                || lines.advice().stream()
+                        .anyMatch(loop -> ItemWaste.replaces(
+                                loop,
+                                waste.rule(),
+                                waste.line().className(),
+                                waste.line().method()));
         return lines.costliest().stream()
-                .filter(line -> !line.wholeMethod()
+                .filter(line -> !listed
+                        && !line.wholeMethod()
                         && line.cost().position().equals(waste.line().position()))
                 .findFirst();
     }

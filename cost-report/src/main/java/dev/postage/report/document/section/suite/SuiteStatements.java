@@ -54,7 +54,10 @@ record SuiteStatements(TestSuite suite, SuiteTables tables, boolean complete) {
                 .flatMap(this::causes)
                 .distinct()
                 .toList();
-        return rows.isEmpty() ? new Content() : new Content().labelled("Their SQL statements, per run:", table(rows));
+        return rows.isEmpty()
+                ? new Content()
+                : new Content()
+                        .labelled("Their SQL statements, per run:", table(rows).listing(Content.STATEMENT));
     }
 
     private Stream<Row> causes(TestSuite.Check check) {
@@ -63,7 +66,11 @@ record SuiteStatements(TestSuite suite, SuiteTables tables, boolean complete) {
                         && test.method().descriptor().equals(check.descriptor()))
                 .flatMap(test -> rows(test, check.measure().phase()))
                 .toList();
-        List<Row> grown = all.stream().filter(row -> row.statement().grew()).toList();
+        // a rewritten statement has only taken the place of another
+        List<Row> grown = all.stream()
+                .filter(row -> row.statement().grew())
+                .sorted(Comparator.comparing(row -> row.statement().replaces().isPresent()))
+                .toList();
         return (grown.isEmpty() ? all : grown).stream().limit(complete ? all.size() : MAX_ROWS_PER_BREACH);
     }
 

@@ -1,0 +1,91 @@
+package dev.postage.report.cost.code;
+
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+
+/** Tells where the elements of a collection, array or stream come from. */
+record Elements(ValueFlow flow) {
+    private static final String COLLECTIONS = "java/util/.*|java/lang/Iterable|kotlin/.*|com/google/common/collect/.*";
+    private static final String LITERAL =
+            "of|ofNullable|ofEntries|singleton.*|(mutable|array)?([lL]ist|[sS]et|sequence)Of.*";
+
+    /** These give other elements than their first operand has. */
+    private static final String NO_VIEW = "get.*|next|poll|remove|orElse.*|compute.*|concat|plus|flatten|first|last";
+
+    /** A consumer's batch of messages and a selector's channels are not the items of one message. */
+    private static final String MESSAGES = ".*/(ConsumerRecords|Selector)";
+
+    /** The origin of elements. A value that can have several has the last of them. */
+    enum Origin {
+        /** They are written out in the code, or there is at most one. */
+        CONSTANTS,
+        /** A range, whose numbers may be those of pages. */
+        COUNTER,
+        FIELD,
+        DATA
+    }
+
+    /**
+     * The origin of a call's or an array access's first operand.
+     *
+     * @param flattened whether the elements are those after any {@code flatMap}
+     */
+    Origin originOf(AbstractInsnNode user, boolean flattened) {
+        return ValueFlow.closure(
+                        flow.operand(user, 0),
+                        value -> isView(value, flattened) ? flow.operand(value, 0).stream() : Stream.empty())
+                .stream()
+                .filter(value -> !isView(value, flattened))
+                .map(this::origin)
+                .max(Comparator.naturalOrder())
+                .orElse(Origin.DATA);
+    }
+
+    private boolean isView(AbstractInsnNode value, boolean flattened) {
+        return value.getOpcode() == Opcodes.CHECKCAST
+                || (value instanceof MethodInsnNode call
+                        && call.owner.matches(COLLECTIONS)
+                        && origin(call) == Origin.DATA
+                        && !call.name.matches(NO_VIEW)
+                        && !(flattened && call.name.matches("flatMap.*|mapMulti.*"))
+                        && !flow.operand(call, 0).isEmpty());
+    }
+
+    private Origin origin(AbstractInsnNode value) {
+        if (value instanceof FieldInsnNode field) {
+            return field.getOpcode() == Opcodes.GETSTATIC && field.name.matches("[A-Z_\\d]+")
+                    ? Origin.CONSTANTS
+                    : Origin.FIELD;
+        } else if (value instanceof MethodInsnNode call) {
+            return call.name.matches("range(Closed)?|iterate|generate|until")
+                    ? Origin.COUNTER
+                    : isConstant(call) ? Origin.CONSTANTS : Origin.DATA;
+        } else if (value instanceof TypeInsnNode type && type.desc.startsWith("kotlin/ranges/")) {
+            return Origin.COUNTER;
+        }
+        boolean array = value.getOpcode() == Opcodes.ANEWARRAY || value.getOpcode() == Opcodes.NEWARRAY;
+        return array && flow.inputs(value).allMatch(Elements::isNumber) ? Origin.CONSTANTS : Origin.DATA;
+    }
+
+    private static boolean isConstant(MethodInsnNode call) {
+        boolean isStatic = call.getOpcode() == Opcodes.INVOKESTATIC;
+        return (isStatic && call.name.matches("values|getEntries") && call.desc.startsWith("()"))
+                || (isStatic
+                        && call.owner.matches(COLLECTIONS)
+                        && call.name.matches(LITERAL)
+                        && !call.desc.startsWith("(["))
+                || call.owner.equals("java/util/EnumSet")
+                || (call.owner.equals("java/util/Optional") && call.name.equals("stream"))
+                || call.owner.matches(MESSAGES)
+                || call.desc.matches(MESSAGES + ";");
+    }
+
+    private static boolean isNumber(AbstractInsnNode value) {
+        return value.getOpcode() >= Opcodes.ICONST_0 && value.getOpcode() <= Opcodes.LDC;
+    }
+}

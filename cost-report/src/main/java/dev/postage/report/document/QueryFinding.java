@@ -1,0 +1,67 @@
+package dev.postage.report.document;
+
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.size.Complexity;
+import dev.postage.report.cost.waste.ItemWaste;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.verdict.Limit;
+import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
+import dev.postage.report.verdict.accept.Excess;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A change in how the main code uses its database or a server, which small tests cannot show by its cost.
+ *
+ * @param waste what is wrong; for a call for each item, its line is the loop and its payer the line that makes the call
+ * @param cause its name in a {@code Postage-Accept} line
+ * @param fails whether it fails the comparison
+ * @param acceptance the decision on that failure
+ */
+public record QueryFinding(Waste waste, String cause, boolean fails, Optional<Acceptance> acceptance) {
+    /** The name in JSON of the rule for a select that has lost its condition. */
+    public static final String LOST_CONDITION = "lost-condition";
+
+    /** Those of a report; none unless it compares two commits. */
+    public static List<QueryFinding> in(ReportDocument report) {
+        return report.upgrade().map(Upgrade::queries).orElse(List.of());
+    }
+
+    /** Whether it is more than advice. */
+    public boolean readsMore() {
+        return !waste.rule().equals(ItemWaste.WRITE);
+    }
+
+    /** The shards of a comparison may each see it with another statement. */
+    List<Object> identity() {
+        return List.of(waste.rule(), waste.line().position(), waste.payer().position());
+    }
+
+    /** What was constant now grows with the data, so no percentage accepts it. */
+    Excess excess() {
+        MetricId statements = MetricId.parse(MetricType.SQL_STATEMENTS.key()).orElseThrow();
+        return new Excess(
+                AcceptLine.nameOf(
+                        waste.line().className(), Optional.of(waste.line().method())),
+                List.of(cause),
+                new LimitCheck(
+                        Limit.defaultsFor(List.of(statements)).get(0),
+                        new Amount(1, 1),
+                        Optional.of(new Amount(1, 1)),
+                        Optional.empty(),
+                        LimitCheck.Outcome.BROKEN,
+                        Optional.empty(),
+                        Optional.of(
+                                new LimitCheck.Classes(Complexity.LINEAR, true, Optional.of(Complexity.CONSTANT)))));
+    }
+
+    /** A copy that fails only if it has a decision, and that does not accept it. */
+    QueryFinding decided(Optional<Acceptance> decision) {
+        return new QueryFinding(
+                waste, cause, decision.filter(it -> !it.accepted()).isPresent(), decision);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.postage.report.document.section.comparison;
+
+import dev.postage.report.cost.waste.ItemWaste;
+import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.document.QueryFinding;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.table.ItemTables;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The calls for each item and the lost conditions, in three lines each: the place, the statement and the remedy. */
+public final class QuerySections {
+    private QuerySections() {}
+
+    /** What a change has added. */
+    public static List<Section> of(ReportDocument report) {
+        Map<Boolean, List<Waste>> failing = QueryFinding.in(report).stream()
+                .collect(Collectors.partitioningBy(
+                        QueryFinding::fails, Collectors.mapping(QueryFinding::waste, Collectors.toList())));
+        // beside a failure, the others get one line each
+        Content others = report.exitCode() == 0
+                ? list(failing.get(false))
+                : new Content()
+                        .items(
+                                "finding",
+                                failing.get(false).stream()
+                                        .map(QuerySections::headline)
+                                        .toList());
+        return List.of(
+                list(failing.get(true)).toSection("Reads that grow with the data", Tone.BAD, Prominence.OPENING),
+                others.toUntitledSection("Queries", report.exitCode() == 0 ? Prominence.OPENING : Prominence.FINDING));
+    }
+
+    /** What a project has, the reads first. */
+    public static Section existing(List<Waste> advice, int most, String title) {
+        List<Waste> all = advice.stream().filter(ItemWaste::isOne).toList();
+        Content content = list(all.stream().limit(most).toList());
+        if (all.size() > most) {
+            content.paragraph(Content.andMore(all.size() - most, "loop"));
+        }
+        return content.toUntitledSection(title, Prominence.LEAD);
+    }
+
+    private static Content list(List<Waste> findings) {
+        return new Content()
+                .series(
+                        "finding",
+                        findings,
+                        waste -> new Content()
+                                .add(new Block.Paragraph(headline(waste)))
+                                .indented(new Content()
+                                        .add(new Block.Paragraph(call(waste)))
+                                        .paragraph(waste.remedy())));
+    }
+
+    private static Text headline(Waste waste) {
+        return Text.of(waste.rule().equals(ItemWaste.READ) ? "N+1 loop: " : "")
+                .then(Text.code(waste.line().position()))
+                .then(" " + waste.line().description() + ".");
+    }
+
+    private static Text call(Waste waste) {
+        String[] action = waste.payer().description().split(" ", 2);
+        Text place = ItemWaste.isOne(waste) ? Text.code(waste.payer().position()) : Text.of("It");
+        return place.then(" " + action[0] + " ").then(Text.code(ItemTables.shortened(action[action.length - 1])));
+    }
+
+    /** The same three lines as plain text, which must be escaped before it is printed. */
+    public static List<String> sentences(Waste waste) {
+        return List.of(headline(waste).plain(), call(waste).plain(), waste.remedy());
+    }
+}

@@ -1,0 +1,202 @@
+package dev.postage.report.compare.methods;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.agent.counts.ReadPath;
+import dev.postage.report.cost.code.BuiltCode;
+import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.ItemCall;
+import dev.postage.report.cost.code.ItemCalls;
+import dev.postage.report.cost.code.MainCode;
+import dev.postage.report.document.QueryFinding;
+import dev.postage.report.document.section.comparison.QuerySections;
+import dev.postage.report.sample.Db;
+import dev.postage.report.sample.Sources;
+import dev.postage.report.verdict.account.QueryRules;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compiles and runs both sides of each case in {@code reads.txt}. */
+final class QueryComparisonTest {
+    private static final String SHOP = """
+            import dev.postage.report.sample.Db; import java.util.*; import java.util.function.*; import java.util.stream.*;
+            public class Shop {
+                enum Size { SMALL }
+                interface Jars extends org.springframework.data.Repository { Object findById(int id); void save(int id); }
+                static class Shelf {
+                    @jakarta.persistence.OneToMany List<Integer> jars = new org.hibernate.collection.Bag();
+                    List<Integer> jars() { return jars; }
+                }
+                Jars jars = Db.mock(Jars.class);
+                List<Shelf> shelves(List<Integer> ids) { return ids.stream().map(id -> new Shelf()).toList(); }
+                int query(String sql) { return Db.run(sql); }
+                int weight(int id) { return query("select grams from jar where id = ?"); }
+                int colour(int id) { return query("select colour from jar where id = ?"); }
+            %s
+            }
+            """;
+    private static final Map<String, String> LIBRARIES = Map.of(
+            "Repository", "package org.springframework.data; public interface Repository {}",
+            "OneToMany", """
+                package jakarta.persistence; import java.lang.annotation.*;
+                @Retention(RetentionPolicy.RUNTIME) public @interface OneToMany {}
+                """,
+            "Bag", """
+                package org.hibernate.collection; import java.util.*;
+                public class Bag extends AbstractList<Integer> {
+                    List<Integer> all;
+                    List<Integer> all() { return all == null ? all = dev.postage.report.sample.Db.list("select id from jar") : all; }
+                    public Integer get(int index) { return all().get(index); }
+                    public int size() { return all().size(); }
+                    public Iterator<Integer> iterator() { return all().iterator(); }
+                    public Spliterator<Integer> spliterator() { return Spliterators.spliterator(this, 0); }
+                }
+                """);
+
+    @TempDir
+    private static Path folder;
+
+    private record Side(List<CompiledClass> classes, List<ReadPath> paths) {
+        MainCode code() {
+            return new MainCode(classes.stream());
+        }
+    }
+
+    static Stream<Named<String>> cases() throws IOException {
+        String text = Files.readString(Path.of("src/test/resources/suite/reads.txt"));
+        return Stream.of(text.split("(?m)^== ", 0))
+                .skip(1)
+                .map(each -> each.split("\n", 2))
+                .map(parts -> Named.of(parts[0], SHOP.formatted(parts[1])));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void findsTheMarkedLoopsWhetherOrNotTheBaseHadATest(String source) throws Exception {
+        List<String> lines = source.lines().toList();
+        List<String> expected = IntStream.range(0, lines.size())
+                .filter(index -> lines.get(index).matches(".*// (N\\+1|write)"))
+                .mapToObj(index -> (index + 1) + (lines.get(index).endsWith("write") ? " is advice" : " fails"))
+                .toList();
+        Side base = run(source, "$1");
+        Side now = run(source, "$2");
+
+        assertThat(compare(base, now, base.paths())).isEqualTo(expected);
+        assertThat(compare(base, now, List.of())).isEqualTo(expected);
+    }
+
+    @Test
+    void needsNoCodeOfTheBaseIfItsTestsShowedTheSameRead() throws Exception {
+        String source = SHOP.formatted("void run(List<Integer> ids) { for (int id : ids) weight([[id|id + 1]]); }");
+        Side base = run(source, "$1");
+
+        assertThat(comparison(base, run(source, "$2"), base.paths())
+                        .find(
+                                List.of(),
+                                () -> {
+                                    throw new AssertionError("the base was built");
+                                },
+                                false))
+                .isEmpty();
+    }
+
+    @Test
+    void saysTheLoopTheStatementAndTheRemedy() throws Exception {
+        String source = SHOP.formatted("void run(List<Integer> ids) { [[|for (int id : ids) weight(id);]] }");
+        Side base = run(source, "$1");
+
+        assertThat(comparison(base, run(source, "$2"), List.of()).find(List.of(), base::code, false))
+                .singleElement()
+                .satisfies(found -> assertThat(found.cause()).isEqualTo("Shop#run"))
+                .satisfies(
+                        found -> assertThat(QuerySections.sentences(found.waste()))
+                                .containsExactly(
+                                        "N+1 loop: Shop.run(Shop.java:14) queries for each item.",
+                                        "Shop.query(Shop.java:11) runs select grams from jar where id = ?",
+                                        "Read the data of all items with one query before the loop, by a join or a list of keys."));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "select a from t where b = ? | select a from t | true",
+                "select a from t where b = ? and c = ? | select a from t where b = ? | false",
+                "select a from t, u where t.b = u.b | select a from t join u on t.b = u.b | false",
+                "select a from t | select a, b from t | false",
+                "delete from t where b = ? | delete from t | false"
+            })
+    void noticesOnlyASelectWithoutAnyCondition(String before, String now, boolean lost) {
+        assertThat(QueryRules.LOST_CONDITION.appliesTo(new QueryRules.Rewrite(before, now)))
+                .isEqualTo(lost);
+    }
+
+    private static List<String> compare(Side base, Side now, List<ReadPath> seenAtBase) throws Exception {
+        List<QueryFinding> found = comparison(base, now, seenAtBase).find(List.of(), base::code, false);
+        return QueryComparison.worthReporting(found, waste -> false).stream()
+                .map(each -> each.waste().line().line() + (each.fails() ? " fails" : " is advice"))
+                .toList();
+    }
+
+    private static QueryComparison comparison(Side base, Side now, List<ReadPath> seenAtBase) {
+        return new QueryComparison(
+                now.paths(),
+                now.code(),
+                BuiltCode.of(Map.of("", base.classes())).editsIn(Map.of("", now.classes())),
+                ItemCall.traces(ItemCalls.in(seenAtBase, base.code())));
+    }
+
+    @SuppressWarnings("unchecked") // the cases return consumers of their ids
+    private static Side run(String source, String side) throws Exception {
+        Path classes = Files.createTempDirectory(folder, "classes");
+        Map<String, String> sources = new HashMap<>(LIBRARIES);
+        sources.put("Shop", source.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side));
+        Sources.compile(
+                classes,
+                Path.of(Db.class
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toURI())
+                        .toString(),
+                sources,
+                "-g");
+        List<Integer> ids = new ArrayList<>(List.of(1));
+        try (URLClassLoader loader =
+                        new URLClassLoader(new URL[] {classes.toUri().toURL()}, Db.class.getClassLoader());
+                Stream<Path> files = Files.list(classes)) {
+            Class<?> shop = loader.loadClass("Shop");
+            Method run = shop.getDeclaredMethod("run", List.class);
+            run.setAccessible(true);
+            Object result = run.invoke(shop.getConstructor().newInstance(), ids);
+            if (result instanceof Stream<?> stream) {
+                stream.forEach(Objects::requireNonNull);
+            } else if (result instanceof Consumer) {
+                ids.forEach((Consumer<Integer>) result);
+            }
+            List<CompiledClass> main = new ArrayList<>();
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                main.add(CompiledClass.of(Files.readAllBytes(file), false).orElseThrow());
+            }
+            return new Side(main, Db.takePaths());
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.QueryFinding;
+import dev.postage.report.document.ReportDocument;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares commits of applications whose tests have one or two rows. Each edit is written as {@code [[old|new]]}. */
+@Tag("ci")
+final class CompareQueriesIT {
+    private static final Map<String, String> SPRING = Map.of(
+            "Shelf", """
+                @Entity public class Shelf {
+                    @Id long id;
+                    @OneToMany(mappedBy = "shelf") List<Jar> jars = new ArrayList<>();
+                    public List<Jar> jars() { return jars; }
+                }
+                """,
+            "Jar",
+                    "@Entity public class Jar { @Id long id; int grams; @ManyToOne(fetch = FetchType.LAZY) Shelf shelf; }",
+            "Label", "@Entity public class Label { @Id @GeneratedValue(strategy = GenerationType.IDENTITY) Long id; }",
+            "Jars", "public interface Jars extends JpaRepository<Jar, Long> { List<Jar> findByGrams(int grams); }",
+            "App", "@org.springframework.boot.autoconfigure.SpringBootApplication public class App {}",
+            "Stock", """
+                public record Stock(EntityManager db, Jars jars) {
+                    public int weigh(List<Long> ids) {
+                        [[return jars.findAllById(ids).size();|return (int) ids.stream().map(jars::findById).toList().size();]]
+                    }
+                    public int count() {
+                        int count = 0;
+                        for (Shelf shelf : db.createQuery("[[from Shelf s join fetch s.jars|from Shelf s]]", Shelf.class).getResultList())
+                            count += shelf.jars().size();
+                        return count;
+                    }
+                    public int heavy() {
+                        [[return jars.findByGrams(2).size();|return (int) jars.findAll().stream().filter(jar -> jar.grams == 2).count();]]
+                    }
+                    [[|public void mocked(List<Long> ids) { for (long id : ids) jars.existsById(id); }]]
+                    [[|public void meant(List<Long> ids) { for (long id : ids) db.find(Jar.class, id); } // postage:ignore]]
+                    [[|public void label(List<Long> ids) { for (long id : ids) db.persist(new Label()); }]]
+                    [[|public void paged() { for (int page = 0; jars.findAll(PageRequest.of(page, 1)).hasNext(); page++) {} }]]
+                }
+                """);
+    private static final String SPRING_TEST = """
+            @org.junit.runner.RunWith(org.springframework.test.context.junit4.SpringRunner.class)
+            @org.springframework.boot.test.autoconfigure.orm.jpa.DataJpaTest(showSql = false)
+            public class %s {
+                @org.springframework.beans.factory.annotation.Autowired EntityManager db;
+                @org.springframework.beans.factory.annotation.Autowired Jars jars;
+                Stock stock;
+                @org.junit.Before public void fill() {
+                    Shelf shelf = new Shelf();
+                    db.persist(shelf);
+                    for (int id = 1; id <= 2; id++) { Jar jar = new Jar(); jar.id = jar.grams = id; jar.shelf = shelf; db.persist(jar); }
+                    db.flush();
+                    stock = new Stock(db, jars);
+                }
+                %s
+            }
+            """;
+    private static final String IMPORTS = "package app; import jakarta.persistence.*; import java.util.*;"
+            + " import org.springframework.data.domain.*; import org.springframework.data.jpa.repository.JpaRepository; ";
+    private static final String KOTLIN = """
+            package app
+            import java.sql.Connection
+            class Store(val db: Connection) {
+                fun weight(id: Int) = db.createStatement().executeQuery("select $id").let { it.next(); it.getInt(1) }
+                fun inlined(ids: List<Int>) = ids.map { [[it|weight(it)]] }
+                fun lazily(ids: List<Int>) = ids.asSequence().filter { [[it|weight(it + 1)]] > 0 }.toList()
+                fun chunks(ids: List<Int>) = ids.chunked(9).sumOf { [[it.size|weight(it.size)]] }
+                fun constants() = listOf(1, 2).forEach { [[it.inc()|weight(it)]] }
+            }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void failsTheNewReadsOfASpringApplication() throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(true, "");
+        shop.dependOn(
+                "org.springframework.boot:spring-boot-starter-data-jpa:3.5.16",
+                "org.springframework.boot:spring-boot-test-autoconfigure:3.5.16",
+                "org.springframework.boot:spring-boot-test:3.5.16",
+                "org.mockito:mockito-core:5.17.0",
+                "com.h2database:h2:2.3.232");
+        writeSpring(shop, "$1");
+        shop.write("src/test/java/app/OldTest.java", IMPORTS + SPRING_TEST.formatted("OldTest", """
+                @org.junit.Test public void weighs() { stock.weigh(List.of(1L)); }
+                @org.junit.Test public void counts() { db.clear(); stock.count(); }
+                @org.junit.Test public void filters() { stock.heavy(); }
+                """));
+        shop.commit();
+        writeSpring(shop, "$2");
+        shop.write("src/test/java/app/NewTest.java", IMPORTS + SPRING_TEST.formatted("NewTest", """
+                @org.junit.Test public void works() {
+                    new Stock(db, org.mockito.Mockito.mock(Jars.class)).mocked(List.of(1L));
+                    stock.meant(List.of(1L)); stock.label(List.of(1L)); stock.paged();
+                }
+                """));
+
+        String screen = shop.compare("off", "", "--json", "../r.json").ends(3).out();
+
+        ReportDocument report = ReportDocument.read(Files.readString(folder.resolve("r.json")));
+        assertThat(findings(report))
+                .containsExactlyInAnyOrder(
+                        "read-for-each-item at 3 fails",
+                        "read-for-each-item at 7 fails",
+                        "read-for-each-item at 14 fails",
+                        "lost-condition at 12",
+                        "write-for-each-item at 16");
+        assertThat(ChangedMethod.in(report))
+                .filteredOn(method -> method.code().method().equals(Optional.of("heavy")))
+                .singleElement()
+                .satisfies(method ->
+                        assertThat(method.doubled().map(MetricId::label)).contains("sql.rows"))
+                .satisfies(method ->
+                        assertThat(method.costs().get(0).after().sqlRows()).isEqualTo(2));
+        assertThat(ChangedMethod.in(report))
+                .filteredOn(method -> method.code().method().equals(Optional.of("label")))
+                .singleElement()
+                .satisfies(method -> assertThat(method.costs().get(0).after().sqlRows())
+                        .as("generated keys")
+                        .isZero());
+        assertThat(screen).contains("calls CrudRepository.findById", "loads an association", "3 new N+1 reads");
+    }
+
+    @Test
+    void failsKotlinLoopsOverPostgresUntilTheyAreAccepted(@TempDir Path data) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(true, "");
+        shop.dependOn("org.postgresql:postgresql:42.7.13", "org.jetbrains.kotlin:kotlin-stdlib:2.2.21");
+        shop.addToPom("</plugins>", """
+                <plugin><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-maven-plugin</artifactId><version>2.2.21</version>
+                <executions><execution><goals><goal>compile</goal></goals></execution></executions></plugin>
+                """);
+        try (Postgres server = Postgres.start(data)) {
+            shop.write("src/main/java/app/Store.kt", side(KOTLIN, "$1"));
+            shop.test("app", "test", "OldTest", "");
+            shop.sh("mkdir -p src/test && mv app/src/test/java src/test");
+            shop.commit();
+            shop.write("src/main/java/app/Store.kt", side(KOTLIN, "$2"));
+            shop.write("src/test/java/app/NewTest.java", """
+                    package app;
+                    public class NewTest { @org.junit.Test public void works() throws Exception {
+                        try (var db = java.sql.DriverManager.getConnection("%s")) {
+                            var ids = java.util.List.of(1);
+                            Store store = new Store(db);
+                            store.inlined(ids); store.lazily(ids); store.chunks(ids); store.constants();
+                        }
+                    } }
+                    """.formatted(server.url()));
+            shop.commitOnBranch("Postage-Accept: app.Store#inlined +0% linear");
+
+            String screen =
+                    shop.compare("off", "", "--json", "../r.json").ends(3).out();
+
+            assertThat(findings(ReportDocument.read(Files.readString(folder.resolve("r.json")))))
+                    .containsExactlyInAnyOrder("read-for-each-item at 5", "read-for-each-item at 6 fails");
+            assertThat(screen).contains("Postage-Accept: app.Store#lazily +0% linear");
+        }
+    }
+
+    private static List<String> findings(ReportDocument report) {
+        return QueryFinding.in(report).stream()
+                .map(each -> each.waste().rule() + " at " + each.waste().line().line() + (each.fails() ? " fails" : ""))
+                .toList();
+    }
+
+    private static void writeSpring(ShopProject shop, String side) throws IOException {
+        for (Map.Entry<String, String> type : SPRING.entrySet()) {
+            shop.write("src/main/java/app/" + type.getKey() + ".java", IMPORTS + side(type.getValue(), side));
+        }
+    }
+
+    private static String side(String source, String side) {
+        return source.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side);
+    }
+
+    /** Debian's PostgreSQL on loopback. It refuses to run as root. */
+    private record Postgres(Path data, int port) implements AutoCloseable {
+        static Postgres start(Path data) throws IOException {
+            Postgres server;
+            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                server = new Postgres(data, free.getLocalPort());
+            }
+            server.run("initdb -D db --username=shop --auth=trust --no-sync");
+            server.run("pg_ctl -D db -l log -w -o '-h 127.0.0.1 -c unix_socket_directories= -p " + server.port
+                    + "' start");
+            return server;
+        }
+
+        String url() {
+            return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=shop&sslmode=disable&gssEncMode=disable";
+        }
+
+        @Override
+        public void close() throws IOException {
+            run("pg_ctl -D db -m immediate -w stop");
+        }
+
+        private void run(String command) throws IOException {
+            String script = "as=; if [ $(id -u) = 0 ]; then chown nobody . && as='/usr/sbin/runuser -u nobody --'; fi;"
+                    + " $as $(ls -d /usr/lib/postgresql/*/bin | tail -n 1)/" + command + " >output 2>&1";
+            Process process = new ProcessBuilder("sh", "-c", script)
+                    .directory(data.toFile())
+                    .start();
+            assertThat(process.onExit().join().exitValue())
+                    .as(Files.readString(data.resolve("output")))
+                    .isZero();
+        }
+    }
+}
