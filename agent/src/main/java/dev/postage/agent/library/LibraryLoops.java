@@ -18,8 +18,9 @@ public final class LibraryLoops {
             "org.springframework.data.domain",
             "org.springframework.data.util"));
 
-    private static final String LOOPS = " forEach removeIf replaceAll sort foreach map filter flatMap each collect"
-            + " calcNext ensureItemIterator computeNext joinTo ";
+    private static final String LOOPS =
+            " forEach forEachRemaining removeIf replaceAll sort foreach map filter flatMap each collect"
+                    + " calcNext ensureItemIterator computeNext joinTo ";
 
     /** A loop calls these to get its elements, which loads a lazy collection once. */
     private static final String SUPPLYING =

@@ -145,7 +145,13 @@ record TestComparison(
         }
         Predicate<Waste> silenced = waste -> options.noAdvice().stream().anyMatch(waste::isAt);
         List<QueryFinding> found = new QueryComparison(
-                        suites.reads().paths(), MainCode.of(suites.classes()), edits, before.itemReads())
+                        suites.reads().paths(),
+                        suites.suites().values().stream()
+                                .flatMap(suite -> suite.tests().stream())
+                                .toList(),
+                        MainCode.of(suites.classes()),
+                        edits,
+                        before.itemReads())
                 .find(findings.merged().suites(), () -> MainCode.of(checkout.mainCode(base)), options.strict());
         if (!found.isEmpty()) {
             SourceFiles sources = new SourceFiles(checkout.build(now).get(0).folder(), Map.of());

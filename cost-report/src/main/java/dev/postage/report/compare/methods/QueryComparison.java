@@ -1,5 +1,6 @@
 package dev.postage.report.compare.methods;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.ReadPath;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.code.Edits;
@@ -8,6 +9,7 @@ import dev.postage.report.cost.code.ItemCalls;
 import dev.postage.report.cost.code.LoopedReads;
 import dev.postage.report.cost.code.MainCode;
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.QueryFinding;
@@ -16,6 +18,7 @@ import dev.postage.report.document.TestSuite;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.accept.AcceptLine;
@@ -24,12 +27,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -42,6 +45,7 @@ public final class QueryComparison {
     private final Edits edits;
     private final List<String> atBase;
     private final List<ItemCall> calls;
+    private final BiPredicate<MethodKey, LineCost> ran;
 
     /** Builds the base if its counts came from the cache. */
     public interface BaseCode {
@@ -50,9 +54,12 @@ public final class QueryComparison {
 
     /**
      * @param paths those of the later commit's tests
+     * @param rows those tests
      * @param atBase the {@link ItemCall#traces} of the base's tests
      */
-    public QueryComparison(List<ReadPath> paths, MainCode code, Edits edits, List<String> atBase) {
+    public QueryComparison(List<ReadPath> paths, List<TestCost> rows, MainCode code, Edits edits, List<String> atBase) {
+        this.ran = (test, line) ->
+                rows.stream().filter(row -> row.method().equals(test)).anyMatch(row -> mayHaveRun(row, line));
         this.paths = paths;
         this.code = code;
         this.edits = edits;
@@ -104,27 +111,25 @@ public final class QueryComparison {
         List<String> now = ItemCall.traces(calls);
         List<ItemCall> unseen = calls.stream()
                 .filter(call -> call.reads()
-                        && Collections.frequency(now, call.signature())
-                                > Collections.frequency(atBase, call.signature()))
+                        && call.subjects().stream()
+                                .anyMatch(subject ->
+                                        Collections.frequency(now, subject) > Collections.frequency(atBase, subject)))
                 .toList();
         boolean anyEdited = unseen.stream().anyMatch(call -> editedMethod(call).isPresent());
         LoopedReads later = new LoopedReads(code, calls);
         LoopedReads earlier = anyEdited ? new LoopedReads(base.get(), calls) : later;
-        Map<String, String> blamed = addedStatements(suites);
         Map<ItemCall.Kind, List<LoopedReads.Reads>> lost = new EnumMap<>(ItemCall.Kind.class);
         List<QueryFinding> found = new ArrayList<>();
         for (ItemCall call : unseen) {
-            Optional<String> ofTest = call.statements().stream()
-                    .filter(blamed::containsKey)
-                    .map(blamed::get)
-                    .findFirst();
+            Optional<String> ofTest = causeOfFailingTest(call, suites);
             LoopedReads.Reads reads = later.beside(call);
             QueryRules.LoopChange change = new QueryRules.LoopChange(
                     ofTest.isPresent(),
                     editedMethod(call).isPresent(),
                     changedLine(call).isPresent(),
-                    earlier.beside(call).of(call.kind()),
-                    reads.of(call.kind()),
+                    new QueryRules.Sides(
+                            Collections.frequency(atBase, call.home()), Collections.frequency(now, call.home())),
+                    new QueryRules.Sides(earlier.beside(call).of(call.kind()), reads.of(call.kind())),
                     lost.computeIfAbsent(call.kind(), kind -> earlier.lostIn(later, kind)).stream()
                             .filter(reads::resemble)
                             .count());
@@ -138,28 +143,29 @@ public final class QueryComparison {
         return found;
     }
 
-    /** The statements that fail a test, and that the base ran for no item, each with the test's cause; empty for none. */
-    private Map<String, String> addedStatements(List<TestSuite> suites) {
-        Map<String, String> causes = new HashMap<>();
-        for (TestSuite suite : suites) {
-            for (TestSuite.Check check : suite.limits(LimitCheck.Outcome.BROKEN)) {
-                String cause = suite.causes().stream()
-                        .filter(each -> each.tests().contains(check.test()))
-                        .map(each -> AcceptLine.nameOf(
-                                each.code().className(), each.code().method()))
-                        .findFirst()
-                        .orElse("");
-                suite.tests().stream()
-                        .filter(test -> check.measure().id().type() == MetricType.SQL_STATEMENTS
-                                && test.name().equals(check.name()))
-                        .flatMap(QueryComparison::statementsOf)
-                        .filter(each -> each.grew()
+    /** The cause of a test that the read fails, with a statement that the base ran for no item; an empty name if it has none. */
+    private Optional<String> causeOfFailingTest(ItemCall call, List<TestSuite> suites) {
+        return suites.stream()
+                .flatMap(suite -> suite.limits(LimitCheck.Outcome.BROKEN).stream()
+                        .filter(check -> check.measure().id().type() == MetricType.SQL_STATEMENTS)
+                        .filter(check -> suite.tests().stream()
+                                .anyMatch(test -> test.name().equals(check.name()) && adds(test, call)))
+                        .map(check -> suite.causes().stream()
+                                .filter(cause -> cause.tests().contains(check.test()))
+                                .map(cause -> AcceptLine.nameOf(
+                                        cause.code().className(), cause.code().method()))
+                                .findFirst()
+                                .orElse("")))
+                .findFirst();
+    }
+
+    private boolean adds(TestSuite.Test test, ItemCall call) {
+        return ran.test(test.method(), call.loop())
+                && statementsOf(test)
+                        .anyMatch(each -> call.statements().contains(each.item())
+                                && each.grew()
                                 && !atBase.contains(each.item())
-                                && each.replaces().filter(atBase::contains).isEmpty())
-                        .forEach(each -> causes.putIfAbsent(each.item(), cause));
-            }
-        }
-        return causes;
+                                && each.replaces().filter(atBase::contains).isEmpty());
     }
 
     private Stream<QueryFinding> lostConditions(TestSuite.Test test, boolean strict) {
@@ -169,7 +175,7 @@ public final class QueryComparison {
                                 QueryRules.LOST_CONDITION.appliesTo(new QueryRules.Rewrite(before, each.item())))
                         .isPresent())
                 .map(each -> {
-                    LineCost line = lineOf(each.item())
+                    LineCost line = lineOf(each.item(), test)
                             .orElseGet(() -> new LineCost(
                                     test.method().className(),
                                     test.method().name(),
@@ -188,13 +194,24 @@ public final class QueryComparison {
                 });
     }
 
-    /** The innermost line that runs a statement, preferably in an edited method. */
-    private Optional<LineCost> lineOf(String statement) {
+    /** The innermost line by which a test runs a statement, preferably in an edited method. */
+    private Optional<LineCost> lineOf(String statement, TestSuite.Test test) {
         return paths.stream()
                 .filter(path -> Items.redact(MetricType.SQL_STATEMENTS.key(), path.statement())
                         .equals(statement))
-                .flatMap(path -> ItemCalls.linesOf(path, code).stream())
+                .map(path -> ItemCalls.linesOf(path, code))
+                .filter(lines -> lines.stream().allMatch(line -> ran.test(test.method(), line)))
+                .flatMap(List::stream)
                 .reduce((outer, inner) -> isEdited(outer) && !isEdited(inner) ? outer : inner);
+    }
+
+    /** A request inside a test has no costs of methods. */
+    private static boolean mayHaveRun(TestCost row, LineCost line) {
+        return row.inclusive().isEmpty()
+                || row.inclusive().stream()
+                        .map(InclusiveCost::method)
+                        .anyMatch(method -> method.className().equals(line.className())
+                                && method.name().equals(line.method()));
     }
 
     private static Stream<TestItem> statementsOf(TestSuite.Test test) {

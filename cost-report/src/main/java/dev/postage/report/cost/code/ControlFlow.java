@@ -47,6 +47,16 @@ final class ControlFlow {
                 && reached(instruction, normal, loop::contains).contains(loop.first());
     }
 
+    /** Whether a jump decides if a later instruction runs before the next turn of a loop. */
+    boolean decides(int jump, int instruction) {
+        return normal.getOrDefault(jump, Set.of()).stream()
+                        .map(next -> next > jump
+                                && reached(next, normal, each -> each > jump).contains(instruction))
+                        .distinct()
+                        .count()
+                == 2;
+    }
+
     /** The instructions that can leave a loop without an exception. */
     List<Integer> exitsOf(Set<Integer> loop) {
         return loop.stream()

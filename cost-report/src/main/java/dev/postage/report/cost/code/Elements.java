@@ -1,6 +1,8 @@
 package dev.postage.report.cost.code;
 
 import java.util.Comparator;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -8,11 +10,14 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Tells where the elements of a collection, array or stream come from. */
-record Elements(ValueFlow flow) {
+/**
+ * Tells where the elements of a collection, array or stream come from.
+ *
+ * @param givesConstants whether a field or a method of the project only ever gives constants
+ */
+record Elements(ValueFlow flow, Predicate<AbstractInsnNode> givesConstants) {
     private static final String COLLECTIONS = "java/util/.*|java/lang/Iterable|kotlin/.*|com/google/common/collect/.*";
-    private static final String LITERAL =
-            "of|ofNullable|ofEntries|singleton.*|(mutable|array)?([lL]ist|[sS]et|sequence)Of.*";
+    private static final String LITERAL = "of|ofNullable|ofEntries|singleton.*|(list|set|sequence)Of.*";
 
     /** These give other elements than their first operand has. */
     private static final String NO_VIEW = "get.*|next|poll|remove|orElse.*|compute.*|concat|plus|flatten|first|last";
@@ -26,19 +31,18 @@ record Elements(ValueFlow flow) {
         CONSTANTS,
         /** A range, whose numbers may be those of pages. */
         COUNTER,
-        FIELD,
+
         DATA
     }
 
     /**
-     * The origin of a call's or an array access's first operand.
+     * The origin of a value, given what may have produced it.
      *
      * @param flattened whether the elements are those after any {@code flatMap}
      */
-    Origin originOf(AbstractInsnNode user, boolean flattened) {
+    Origin originOf(Set<AbstractInsnNode> sources, boolean flattened) {
         return ValueFlow.closure(
-                        flow.operand(user, 0),
-                        value -> isView(value, flattened) ? flow.operand(value, 0).stream() : Stream.empty())
+                        sources, value -> isView(value, flattened) ? flow.operand(value, 0).stream() : Stream.empty())
                 .stream()
                 .filter(value -> !isView(value, flattened))
                 .map(this::origin)
@@ -58,13 +62,12 @@ record Elements(ValueFlow flow) {
 
     private Origin origin(AbstractInsnNode value) {
         if (value instanceof FieldInsnNode field) {
-            return field.getOpcode() == Opcodes.GETSTATIC && field.name.matches("[A-Z_\\d]+")
-                    ? Origin.CONSTANTS
-                    : Origin.FIELD;
+            boolean named = field.getOpcode() == Opcodes.GETSTATIC && field.name.matches("[A-Z_\\d]+");
+            return named || givesConstants.test(field) ? Origin.CONSTANTS : Origin.DATA;
+        } else if (Loops.calls(value, COLLECTIONS, "range(Closed)?|iterate|generate.*|until")) {
+            return Origin.COUNTER;
         } else if (value instanceof MethodInsnNode call) {
-            return call.name.matches("range(Closed)?|iterate|generate|until")
-                    ? Origin.COUNTER
-                    : isConstant(call) ? Origin.CONSTANTS : Origin.DATA;
+            return isConstant(call) || givesConstants.test(call) ? Origin.CONSTANTS : Origin.DATA;
         } else if (value instanceof TypeInsnNode type && type.desc.startsWith("kotlin/ranges/")) {
             return Origin.COUNTER;
         }

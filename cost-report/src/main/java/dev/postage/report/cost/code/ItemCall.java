@@ -1,11 +1,9 @@
 package dev.postage.report.cost.code;
 
 import dev.postage.report.cost.lines.LineCost;
-import dev.postage.report.runs.SourceNames;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,19 +41,21 @@ public record ItemCall(
         return lines.get(lines.size() - 1);
     }
 
-    /** The methods from the loop to the callee. It stays the same if only lines move. */
-    public String signature() {
-        return Stream.concat(Stream.of(loop), lines.stream())
-                .map(line -> SourceNames.stable(line.className()) + "#" + line.method())
-                .distinct()
-                .collect(Collectors.joining(" ", "", " " + callee));
+    /** The name of the method with its loop, without the numbers that a compiler gives. */
+    public String home() {
+        return clues.family;
     }
 
-    /** The signatures of those that read, one for each, and their statements. A later comparison knows them by these. */
+    /** What it reads: its statements, or else its callee. */
+    public List<String> subjects() {
+        return statements.isEmpty() ? List.of(callee) : List.copyOf(statements);
+    }
+
+    /** The home and the subjects of each one that reads. A later comparison knows them by these. */
     public static List<String> traces(List<ItemCall> calls) {
         return calls.stream()
                 .filter(ItemCall::reads)
-                .flatMap(call -> Stream.concat(Stream.of(call.signature()), call.statements.stream()))
+                .flatMap(call -> Stream.concat(Stream.of(call.home()), call.subjects().stream()))
                 .toList();
     }
 }

@@ -17,8 +17,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Finds the loops over items on the call paths that the agent has recorded. Not thread-safe. */
@@ -29,7 +33,15 @@ public final class ItemCalls {
             "(java\\.(util|lang)|kotlin|org\\.hibernate\\.collection|.*\\.indirection)\\..*|.*(\\$HibernateProxy|_jvst|_hibernate_read).*");
 
     /** A batch is the remedy, and a reference loads nothing. */
-    private static final Pattern HARMLESS = Pattern.compile(".*[bB]atch.*|flush|getReference.*|getOne");
+    private static final Pattern HARMLESS = Pattern.compile("execute\\w*Batch|batchUpdate|flush|getReference.*|getOne");
+
+    /** A lazy association that is loaded for many owners at once. */
+    private static final Pattern FOR_MANY = Pattern.compile("(?i)\\b(in|any) ?\\(");
+
+    private static final Pattern MEMOISING = Pattern.compile(
+            "kotlin\\.\\w*Lazy.*|com\\.google\\..*Memoizing.*|org\\.springframework\\..*(SingletonSupplier|\\.Lazy)#.*");
+    private static final String SENDS_DATA =
+            "POST|PUT|PATCH|DELETE|post|patch|setDoOutput|.*/Http(Post|Put|Patch|Delete)";
 
     private static final String LANGUAGE = "java/(util|lang)/.*|kotlin/.*";
 
@@ -91,7 +103,9 @@ public final class ItemCalls {
         for (int i = frames.size() - 1; i >= 0 && kind.isPresent() && !isOccasional(frames.get(i)); i--) {
             List<Frame> inside = frames.subList(i, frames.size());
             for (Found loop : loopsAt(frames, i, kind.get())) {
-                if (kind.get() != ItemCall.Kind.LAZY_ASSOCIATION || loadsForItem(inside, loop)) {
+                if (kind.get() == ItemCall.Kind.LAZY_ASSOCIATION
+                        ? loadsForItem(inside, loop)
+                        : !dispatches(inside, loop)) {
                     found.add(describe(kind.get(), path, loop, inside, callee));
                 }
             }
@@ -128,7 +142,9 @@ public final class ItemCalls {
                         : named.stream())
                 // a line can have a loop, and make the same call inside and outside it
                 .sorted(Comparator.comparing(
-                        call -> !code.loopsOf(method).around(call).isEmpty()))
+                                (MethodInsnNode call) -> !step.callee().startsWith(call.owner.replace('/', '.') + "#"))
+                        .thenComparing(
+                                call -> !code.loopsOf(method).around(call).isEmpty()))
                 .map(call -> new Frame(step, method, Optional.of(call)));
     }
 
@@ -169,8 +185,23 @@ public final class ItemCalls {
                 || (path.kind() == ReadPath.Kind.SQL
                         && !isQuery(path.statement())
                         && !callee.name().equals("executeQuery"));
-        return Optional.of(writes ? ItemCall.Kind.WRITE : read)
+        boolean sendsData = path.kind() == ReadPath.Kind.HTTP
+                && mentions(last.method, SENDS_DATA)
+                && !mentions(last.method, "GET|.*/HttpGet");
+        return Optional.of(writes || sendsData ? ItemCall.Kind.WRITE : read)
+                .filter(kind -> kind != ItemCall.Kind.LAZY_ASSOCIATION
+                        || !FOR_MANY.matcher(path.statement()).find())
                 .filter(any -> path.kind() != ReadPath.Kind.MOCK || code.usesDatabase(callee));
+    }
+
+    /** Whether a method has a call, field, type or text with such a name. */
+    private static boolean mentions(MainCode.Method method, String name) {
+        return Stream.of(method.node().instructions.toArray())
+                .anyMatch(each -> Loops.calls(each, ".*", name)
+                        || Loops.calls(each, name, "<init>")
+                        || (each instanceof FieldInsnNode field && field.name.matches(name))
+                        || (each instanceof LdcInsnNode text
+                                && text.cst.toString().matches(name)));
     }
 
     private static boolean isQuery(String statement) {
@@ -178,7 +209,8 @@ public final class ItemCalls {
     }
 
     private boolean isOccasional(Frame frame) {
-        return frame.call.filter(code.loopsOf(frame.method)::isOccasional).isPresent();
+        return MEMOISING.matcher(frame.step.callee()).matches()
+                || frame.call.filter(code.loopsOf(frame.method)::isOccasional).isPresent();
     }
 
     /** The loops by which a frame repeats the rest of its path: that of the library which it calls, and then its own. */
@@ -187,11 +219,11 @@ public final class ItemCalls {
         Loops loops = code.loopsOf(frame.method);
         List<Found> found = new ArrayList<>();
         if (!frame.step.looped().isEmpty()) {
-            List<Passed> passed = passed(frames, index, frame.step.looped());
+            boolean loading = kind == ItemCall.Kind.LAZY_ASSOCIATION && index == frames.size() - 1;
+            List<Passed> passed = loading ? List.of() : passed(frames, index, frame.step.looped());
             found.addAll(toItems(passed));
             frame.call
-                    .filter(call ->
-                            passed.isEmpty() && loops.iteratesItems(call, kind != ItemCall.Kind.LAZY_ASSOCIATION))
+                    .filter(call -> passed.isEmpty() && loops.iteratesItems(call, loading))
                     .ifPresent(call -> found.add(new Found(frame.method, call, Optional.empty())));
         }
         for (Loops.Loop loop : frame.call.map(loops::around).orElse(List.of())) {
@@ -239,6 +271,38 @@ public final class ItemCalls {
                                 .isPresent());
     }
 
+    /** Whether the loop calls each of some handlers, whose number does not grow with the data. */
+    private boolean dispatches(List<Frame> inside, Found loop) {
+        if (loop.item.isPresent()) {
+            return callsHandler(inside.get(0), loop.item.get());
+        }
+        boolean byReference = code.loopsOf(loop.method)
+                .flow
+                .inputs(loop.at)
+                .anyMatch(each -> each instanceof InvokeDynamicInsnNode function
+                        && function.desc.startsWith("()")
+                        && function.bsmArgs.length > 1
+                        && function.bsmArgs[1] instanceof Handle body
+                        && body.getTag() != Opcodes.H_INVOKESTATIC
+                        && code.isHandler(body.getOwner(), body.isInterface()));
+        return byReference
+                || inside.stream().skip(1).limit(1).anyMatch(lambda -> {
+                    List<AbstractInsnNode> parameters = code.loopsOf(lambda.method).flow.parameters;
+                    return !parameters.isEmpty() && callsHandler(lambda, parameters.get(parameters.size() - 1));
+                });
+    }
+
+    private boolean callsHandler(Frame frame, AbstractInsnNode item) {
+        ValueFlow flow = code.loopsOf(frame.method).flow;
+        return frame.call.orElseThrow() instanceof MethodInsnNode call
+                && call.getOpcode() != Opcodes.INVOKESTATIC
+                && code.isHandler(call.owner, call.itf)
+                && flow.operand(call, 0).stream()
+                        .flatMap(receiver ->
+                                receiver.getOpcode() == Opcodes.CHECKCAST ? flow.inputs(receiver) : Stream.of(receiver))
+                        .anyMatch(item::equals);
+    }
+
     /** An association of anything else than the item is only loaded in the first turn. */
     private boolean loadsForItem(List<Frame> inside, Found loop) {
         Set<AbstractInsnNode> ofItem = loop.item.map(Set::of).orElse(Set.of());
@@ -247,7 +311,11 @@ public final class ItemCalls {
             Loops loops = code.loopsOf(frame.method);
             List<AbstractInsnNode> parameters = loops.flow.parameters;
             if (i > 0) {
-                ofItem = itemParameters(inside.get(i - 1), ofItem, parameters, i == 1 && loop.item.isEmpty());
+                ofItem = itemParameters(
+                        inside.get(i - 1),
+                        ofItem,
+                        parameters,
+                        i == 1 && loop.item.isEmpty() ? (Loops.calls(loop.at, ".*Map", "forEach") ? 2 : 1) : 0);
             }
             if (!loops.dependsOn(loops.flow.inputs(frame.call.orElseThrow()).toList(), ofItem)) {
                 return false;
@@ -256,17 +324,21 @@ public final class ItemCalls {
         return true;
     }
 
-    /** Which parameters depend on the item, given what does so in the caller. */
+    /**
+     * Which parameters depend on the item, given what does so in the caller.
+     *
+     * @param fromLoop how many of them a library's loop passes; 0 if the caller is none
+     */
     private Set<AbstractInsnNode> itemParameters(
-            Frame caller, Set<AbstractInsnNode> ofItem, List<AbstractInsnNode> parameters, boolean ofFunction) {
+            Frame caller, Set<AbstractInsnNode> ofItem, List<AbstractInsnNode> parameters, int fromLoop) {
         Loops loops = code.loopsOf(caller.method);
         boolean direct = caller.call
                 .flatMap(MainCode.Target::of)
                 .filter(target -> code.has(target.owner()))
                 .isPresent();
         return IntStream.range(0, parameters.size())
-                .filter(index -> ofFunction
-                        ? index == parameters.size() - 1
+                .filter(index -> fromLoop > 0
+                        ? index >= parameters.size() - fromLoop
                         : !direct || loops.dependsOn(loops.flow.operand(caller.call.orElseThrow(), index), ofItem))
                 .mapToObj(parameters::get)
                 .collect(Collectors.toSet());
@@ -278,7 +350,7 @@ public final class ItemCalls {
                         inside.stream().flatMap(frame -> frame.call.flatMap(MainCode.Target::of).stream()),
                         Stream.of(callee))
                 .filter(target -> !target.owner().matches(LANGUAGE)
-                        && code.implementations(target).isEmpty())
+                        && (target.equals(callee) ? code.implementations(target).isEmpty() : !code.has(target.owner())))
                 .map(MainCode.Target::qualifiedName)
                 .collect(Collectors.toSet());
         Set<String> iterating = MainCode.Target.of(loop.at)

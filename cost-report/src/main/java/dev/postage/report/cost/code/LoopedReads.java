@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -55,7 +56,19 @@ public final class LoopedReads {
 
         /** Whether both may be the same reads. */
         public boolean resemble(Reads other) {
-            return !Collections.disjoint(marks, other.marks) || (marks.isEmpty() && other.marks.isEmpty());
+            return (marks.isEmpty() && other.marks.isEmpty())
+                    || marks.stream()
+                            .anyMatch(one -> other.marks.stream()
+                                    .anyMatch(another -> hasWordsOf(one, another) || hasWordsOf(another, one)));
+        }
+
+        /** A query that moves may also gain or lose a column. */
+        private static boolean hasWordsOf(String text, String part) {
+            return part.contains(" ") ? wordsOf(text).containsAll(wordsOf(part)) : text.equals(part);
+        }
+
+        private static List<String> wordsOf(String text) {
+            return List.of(text.toLowerCase(Locale.ROOT).split("\\W+", 0));
         }
 
         Reads plus(Reads other) {
@@ -130,7 +143,8 @@ public final class LoopedReads {
         for (AbstractInsnNode each : method.node().instructions) {
             boolean mayRead =
                     code.getsAssociation(each) || MainCode.Target.of(each).isPresent();
-            sum = mayRead && counted.test(each) ? sum.plus(readsOf(each)) : sum;
+            Reads reads = mayRead && counted.test(each) ? readsOf(each) : Reads.NONE;
+            sum = reads.equals(Reads.NONE) || code.loopsOf(method).isOccasional(each) ? sum : sum.plus(reads);
         }
         return sum;
     }

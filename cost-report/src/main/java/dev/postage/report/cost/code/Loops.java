@@ -14,10 +14,8 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -25,12 +23,12 @@ import org.objectweb.asm.tree.TypeInsnNode;
 /** Tells the loops of one method that repeat a call for each item from those that don't grow with the data. */
 public final class Loops {
     private static final String CHUNK = "java/util/(\\w*List|\\w*Set|Collection)|java/lang/Iterable|.*/(Page|Slice)";
-    private static final String FUNCTION = "java/util/function/.*|java/lang/Runnable|java/util/concurrent/Callable";
     private static final String CURSOR = ".*(Iterator|Enumeration|ResultSet|RowSet|Cursor)";
     private static final String WORK_LIST = "java/util/(\\w*Deque|Queue|Stack|LinkedList)";
 
     final ValueFlow flow;
-    private final Predicate<String> isComponent;
+    private final Elements elements;
+    private final Predicate<String> isEnum;
     private final List<NavigableSet<Integer>> bodies;
 
     /**
@@ -41,17 +39,21 @@ public final class Loops {
      */
     record Loop(AbstractInsnNode start, AbstractInsnNode item) {}
 
-    /** @param isComponent whether a type, by its internal name, is that of handlers or strategies rather than data */
-    Loops(MethodNode method, Predicate<String> isComponent) {
+    /**
+     * @param isEnum tells that of a type by its internal name
+     * @param isConstant whether a field or a method of the project only ever gives constants
+     */
+    Loops(MethodNode method, Predicate<String> isEnum, Predicate<AbstractInsnNode> isConstant) {
         this.flow = new ValueFlow(method);
-        this.isComponent = type -> type.matches(FUNCTION) || isComponent.test(type);
+        this.elements = new Elements(flow, isConstant);
+        this.isEnum = isEnum;
         this.bodies = flow.paths.loops();
     }
 
     /** Whether a call in these methods is repeated, but only for each page, chunk or attempt. */
     public static boolean takesBatches(List<MethodNode> code, SourceSite site) {
         return code.stream().anyMatch(method -> {
-            Loops loops = new Loops(method, type -> false);
+            Loops loops = new Loops(method, type -> false, value -> false);
             Type[] parameters = Type.getArgumentTypes(method.desc);
             boolean ofChunk = method.name.contains("lambda")
                     && parameters.length > 0
@@ -89,7 +91,9 @@ public final class Loops {
         return bodies.stream()
                 .filter(body -> flow.paths.goesOnAfter(flow.indexOf(call), body))
                 .flatMap(body -> items(body)
-                        .filter(item -> !item.equals(call) && isData(item, typeOf(item)) && isFor(call, item, body))
+                        .filter(item -> !calls(call, CURSOR, "hasNext|hasMoreElements|next|nextElement")
+                                && isData(item, typeOf(item))
+                                && isFor(call, item, body))
                         .limit(1)
                         .map(item -> new Loop(
                                 in(body).filter(each -> each.getOpcode() >= 0)
@@ -101,8 +105,10 @@ public final class Loops {
 
     /** A call that ignores the item is repeated too, but a retry has only its delays as items. */
     private boolean isFor(AbstractInsnNode call, AbstractInsnNode item, NavigableSet<Integer> body) {
-        return dependsOn(flow.inputs(call).toList(), Set.of(item))
-                || (!isIndexed(item) && in(body).noneMatch(each -> calls(each, ".*", "sleep|parkNanos|delay")));
+        boolean retries = in(body).anyMatch(each -> calls(each, ".*", "sleep|parkNanos|delay"))
+                || flow.paths.exitsOf(body).stream()
+                        .anyMatch(exit -> flow.sourcesOf(flow.code.get(exit)).contains(call));
+        return dependsOn(flow.inputs(call).toList(), Set.of(item)) || (!isIndexed(item) && !retries);
     }
 
     /** The instructions by which a loop, and not one inside it, gets its next element. */
@@ -132,7 +138,7 @@ public final class Loops {
 
     private static boolean isIndexed(AbstractInsnNode each) {
         return (each.getOpcode() >= Opcodes.IALOAD && each.getOpcode() <= Opcodes.SALOAD)
-                || (each instanceof MethodInsnNode call && call.name.equals("get") && call.desc.startsWith("(I)"));
+                || (each instanceof MethodInsnNode call && call.name.startsWith("get") && call.desc.startsWith("(I)"));
     }
 
     private static boolean isStep(AbstractInsnNode each) {
@@ -151,12 +157,16 @@ public final class Loops {
     }
 
     private boolean isData(AbstractInsnNode user, String type) {
-        return isData(new Elements(flow).originOf(user, true), type);
+        return isData(elements.originOf(flow.operand(user, 0), true), type);
     }
 
     private boolean isData(Elements.Origin origin, String type) {
-        return !type.matches(CHUNK)
-                && (origin == Elements.Origin.DATA || (origin == Elements.Origin.FIELD && !isComponent.test(type)));
+        return origin == Elements.Origin.DATA && !type.matches(CHUNK) && !isEnum.test(type);
+    }
+
+    /** Whether an instruction's operand is a collection of constants. */
+    boolean hasConstants(AbstractInsnNode user, int operand) {
+        return elements.originOf(flow.operand(user, operand), true) == Elements.Origin.CONSTANTS;
     }
 
     /** The call that a lambda or method reference is passed to, perhaps inside a collector or comparator. */
@@ -177,7 +187,7 @@ public final class Loops {
      */
     boolean appliesToItems(InvokeDynamicInsnNode function, MethodInsnNode consumer, List<MethodNode> body) {
         boolean ofLibrary = consumer.owner.matches("java/.*|kotlin/.*");
-        Elements.Origin origin = ofLibrary ? new Elements(flow).originOf(consumer, true) : Elements.Origin.DATA;
+        Elements.Origin origin = ofLibrary ? elements.originOf(flow.operand(consumer, 0), true) : Elements.Origin.DATA;
         return origin == Elements.Origin.COUNTER
                 ? body.stream().anyMatch(Loops::picksItem)
                 : isData(origin, elementOf(function));
@@ -186,17 +196,10 @@ public final class Loops {
     /**
      * The same for a call whose function is unknown.
      *
-     * @param flattened false if the function may itself be that of a {@code flatMap}
+     * @param loading whether the function loads a lazy collection, which may be the element or come from a {@code flatMap}
      */
-    boolean iteratesItems(AbstractInsnNode call, boolean flattened) {
-        String type = flow.inputs(call)
-                .flatMap(each -> each instanceof InvokeDynamicInsnNode function
-                                && MainCode.Target.of(each).isPresent()
-                        ? Stream.of(elementOf(function))
-                        : Stream.empty())
-                .findFirst()
-                .orElse("");
-        return isData(new Elements(flow).originOf(call, flattened), type);
+    boolean iteratesItems(AbstractInsnNode call, boolean loading) {
+        return isData(elements.originOf(flow.operand(call, 0), !loading), "");
     }
 
     /** A map's values may be lists, but each has a key, so only a lone parameter counts. */
@@ -213,63 +216,12 @@ public final class Loops {
 
     /** Whether a call is only made to fill a variable once, or when a batch is full. */
     boolean isOccasional(AbstractInsnNode call) {
-        return flow.code.subList(0, flow.indexOf(call)).stream()
-                .anyMatch(each ->
-                        each instanceof JumpInsnNode jump && (skipsIfFilled(jump, call) || waitsForBatch(jump, call)));
-    }
-
-    private boolean skipsIfFilled(JumpInsnNode jump, AbstractInsnNode call) {
-        if (jump.getOpcode() != Opcodes.IFNONNULL || flow.indexOf(jump.label) < flow.indexOf(call)) {
-            return false;
-        }
-        List<AbstractInsnNode> skipped = flow.code.subList(flow.indexOf(call), flow.indexOf(jump.label));
-        Set<AbstractInsnNode> tested = flow.operand(jump, 0);
-        boolean local = tested.stream().anyMatch(value -> value.getOpcode() == Opcodes.ACONST_NULL)
-                && tested.stream().anyMatch(skipped::contains);
-        return local
-                || skipped.stream()
-                        .anyMatch(each -> each instanceof FieldInsnNode put
-                                && (put.getOpcode() == Opcodes.PUTFIELD || put.getOpcode() == Opcodes.PUTSTATIC)
-                                && tested.stream().anyMatch(value -> isSame(value, put)));
-    }
-
-    private boolean waitsForBatch(JumpInsnNode jump, AbstractInsnNode call) {
-        boolean decides = flow.indexOf(jump.label) > flow.indexOf(call) || leavesTurn(jump);
-        boolean compares = jump.getOpcode() >= Opcodes.IF_ICMPEQ && jump.getOpcode() <= Opcodes.IF_ICMPLE;
-        return decides
-                && bodies.stream().noneMatch(body -> flow.paths.exitsOf(body).contains(flow.indexOf(jump)))
-                && flow.inputs(jump)
-                        .anyMatch(value -> value.getOpcode() == Opcodes.IREM
-                                ? flow.operand(value, 0).stream()
-                                        .flatMap(each -> flow.sourcesOf(each).stream())
-                                        .anyMatch(each -> isStep(each) || isFilling(each))
-                                : compares && isFilling(value));
-    }
-
-    /** Whether the branch that a jump skips is only a {@code return} or a {@code continue}. */
-    private boolean leavesTurn(JumpInsnNode jump) {
-        AbstractInsnNode next = jump.getNext();
-        while (next != null && next.getOpcode() < 0) {
-            next = next.getNext();
-        }
-        return flow.jumpsBack(jump)
-                || (next != null && (next.getOpcode() == Opcodes.RETURN || next.getOpcode() == Opcodes.GOTO));
-    }
-
-    /** Whether it gets the size of a collection that the method adds to. */
-    private boolean isFilling(AbstractInsnNode value) {
-        return calls(value, "java/util/.*", "size")
-                && flow.code.stream()
-                        .filter(each -> calls(each, "java/util/.*", "add|put|offer"))
-                        .flatMap(add -> flow.operand(add, 0).stream())
-                        .anyMatch(list -> flow.operand(value, 0).stream().anyMatch(other -> isSame(list, other)));
-    }
-
-    private static boolean isSame(AbstractInsnNode one, AbstractInsnNode other) {
-        return one.equals(other)
-                || (one instanceof FieldInsnNode first
-                        && other instanceof FieldInsnNode second
-                        && first.name.equals(second.name));
+        int start = bodies.stream()
+                .filter(body -> body.contains(flow.indexOf(call)))
+                .findFirst()
+                .map(NavigableSet::first)
+                .orElse(0);
+        return new Guards(flow, call, start).makeOccasional();
     }
 
     /** Whether any of these values was computed from one of the sources, or was passed one by a call such as a setter. */
@@ -280,7 +232,7 @@ public final class Loops {
                 .filter(each -> each instanceof MethodInsnNode call && call.desc.equals("()Z"))
                 .forEach(next -> origins.addAll(flow.operand(next, 0)));
         Function<AbstractInsnNode, Stream<AbstractInsnNode>> setters = value -> flow.code.stream()
-                .filter(each -> calls(each, ".*", "<init>|set.*|append")
+                .filter(each -> calls(each, ".*", "<init>|set.*|append|put|add.*")
                         && flow.operand(each, 0).contains(value));
         return !Collections.disjoint(
                 origins, ValueFlow.closure(values, value -> Stream.concat(flow.inputs(value), setters.apply(value))));
@@ -290,7 +242,7 @@ public final class Loops {
         return body.stream().map(flow.code::get);
     }
 
-    private static boolean calls(AbstractInsnNode each, String owner, String name) {
+    static boolean calls(AbstractInsnNode each, String owner, String name) {
         return each instanceof MethodInsnNode call && call.name.matches(name) && call.owner.matches(owner);
     }
 }

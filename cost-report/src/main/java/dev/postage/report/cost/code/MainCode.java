@@ -40,6 +40,7 @@ public final class MainCode {
     private final Map<String, Set<String>> ancestors = new HashMap<>();
     private final Map<String, List<String>> subtypes = new HashMap<>();
     private final Map<MethodNode, Loops> loops = new HashMap<>();
+    private final Map<AbstractInsnNode, Boolean> constants = new HashMap<>();
 
     /** @param owner the name of the method in whose source it stands: its own, unless it is a lambda */
     record Method(ClassNode type, MethodNode node, String owner) {
@@ -160,7 +161,7 @@ public final class MainCode {
     }
 
     Loops loopsOf(Method method) {
-        return loops.computeIfAbsent(method.node, node -> new Loops(node, this::isComponent));
+        return loops.computeIfAbsent(method.node, node -> new Loops(node, this::isEnum, this::givesConstants));
     }
 
     /** Whether a call that runs a function for each element does so for items. */
@@ -171,10 +172,45 @@ public final class MainCode {
         return loopsOf(method).appliesToItems(function, consumer, body);
     }
 
-    private boolean isComponent(String type) {
-        return has(type)
-                && (node(type).access & Opcodes.ACC_ABSTRACT) != 0
-                && !classes.get(type).mentions("/persistence/");
+    private boolean isEnum(String type) {
+        return has(type) && (node(type).access & Opcodes.ACC_ENUM) != 0;
+    }
+
+    /** Whether all that the code assigns to a field, or returns from a method, is a collection of constants. */
+    private boolean givesConstants(AbstractInsnNode source) {
+        if (constants.putIfAbsent(source, false) == null) {
+            List<Method> givers = source instanceof FieldInsnNode field
+                    ? methodsOf(field.owner)
+                    : implementations(Target.of(source).orElseThrow());
+            List<Boolean> given = givers.stream()
+                    .flatMap(method -> Stream.of(method.node.instructions.toArray())
+                            .filter(each -> gives(each, source))
+                            .map(each ->
+                                    loopsOf(method).hasConstants(each, each.getOpcode() == Opcodes.PUTFIELD ? 1 : 0)))
+                    .toList();
+            constants.put(source, !given.isEmpty() && !given.contains(false));
+        }
+        return constants.get(source);
+    }
+
+    private boolean gives(AbstractInsnNode each, AbstractInsnNode source) {
+        if (!(source instanceof FieldInsnNode get)) {
+            return each.getOpcode() == Opcodes.ARETURN;
+        }
+        return each instanceof FieldInsnNode put
+                && put.getOpcode() == get.getOpcode() + 1
+                && put.name.equals(get.name)
+                && node(get.owner).fields.stream()
+                        .anyMatch(field -> field.name.equals(get.name) && (field.access & Opcodes.ACC_FINAL) != 0);
+    }
+
+    /** Whether the objects that receive such calls are handlers or strategies rather than data. */
+    boolean isHandler(String type, boolean isInterface) {
+        return isInterface
+                ? !type.matches("java/util/\\w*|java/lang/Iterable")
+                : has(type)
+                        && (node(type).access & Opcodes.ACC_ABSTRACT) != 0
+                        && !classes.get(type).mentions("/persistence/Id;");
     }
 
     /** Whether it is a method of a Spring Data repository, or a way to read through JPA. */

@@ -168,7 +168,8 @@ final class ReportSummary {
 
     private static List<String> queryCount(ReportDocument report, String rule, String noun) {
         long count = QueryFinding.in(report).stream()
-                .filter(query -> query.waste().rule().equals(rule))
+                .filter(query -> query.waste().rule().equals(rule)
+                        && (query.fails() || query.acceptance().isEmpty()))
                 .count();
         return count == 0 ? List.of() : List.of(PlainText.counted(count, noun));
     }

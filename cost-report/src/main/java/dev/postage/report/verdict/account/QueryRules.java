@@ -19,21 +19,29 @@ public final class QueryRules {
                     && count("on|having", it.now) <= count("on|having", it.before));
 
     /**
-     * A read that the tests made for each item, and that those of the base did not.
+     * A read that the tests made for each item. The numbers are those of the loops in its method.
      *
      * @param failsTest whether its statement is new for each item, and breaks the limit of a test
      * @param edited whether a method on its way from the loop has changed
      * @param onChangedLine whether a line on that way has
-     * @param before how many reads of its kind the class files show in that method's loops at the base
+     * @param seen how many reads the tests made there
+     * @param possible how many of its kind the class files show
      * @param moved how many such reads other methods have lost
      */
     public record LoopChange(
-            boolean failsTest, boolean edited, boolean onChangedLine, long before, long now, long moved) {
-        /** The class files cannot show every read, but the tests have seen this one. */
+            boolean failsTest, boolean edited, boolean onChangedLine, Sides seen, Sides possible, long moved) {
+        /** New tests can show an old read, and a new branch can only replace one, so both numbers must grow. */
         private boolean addsRead() {
-            return edited && Math.max(1, now) > before + moved && (onChangedLine || (before == 0 && now > 0));
+            long made = (seen.before > 0 ? seen.before : possible.before) + moved;
+            return edited
+                    && seen.now > made
+                    && Math.max(1, possible.now) > possible.before + moved
+                    && (onChangedLine || (possible.before == 0 && possible.now > 0));
         }
     }
+
+    /** A number at the base, and at the later commit. */
+    public record Sides(long before, long now) {}
 
     /** The text of a statement at both commits. */
     public record Rewrite(String before, String now) {}

@@ -159,6 +159,7 @@ final class QueryComparisonTest {
     private static QueryComparison comparison(Side base, Side now, List<ReadPath> seenAtBase) {
         return new QueryComparison(
                 now.paths(),
+                List.of(),
                 now.code(),
                 BuiltCode.of(Map.of("", base.classes())).editsIn(Map.of("", now.classes())),
                 ItemCall.traces(ItemCalls.in(seenAtBase, base.code())));

@@ -22,6 +22,8 @@ public final class QuerySections {
     /** What a change has added. */
     public static List<Section> of(ReportDocument report) {
         Map<Boolean, List<Waste>> failing = QueryFinding.in(report).stream()
+                // accepted costs have their own section
+                .filter(query -> query.fails() || query.acceptance().isEmpty())
                 .collect(Collectors.partitioningBy(
                         QueryFinding::fails, Collectors.mapping(QueryFinding::waste, Collectors.toList())));
         // beside a failure, the others get one line each
