@@ -110,7 +110,8 @@ final class CompareMethodsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "grows, 2, 94, 814",
+        // the edited test runs in its version at the base
+        "grows, 3, 141, 1221",
         "shrinks, 1, 407, 47",
         "tiny, 1, 7, 27",
         "recurses, 1, 37, 41",
@@ -119,15 +120,14 @@ final class CompareMethodsIT {
         "inner, 1, 11, 411",
         "<init>, 2, 16, 16"
     })
-    void totalsEachMethodWithItsCalleesInTheUneditedTests(String name, long calls, long before, long after) {
+    void totalsEachMethodWithItsCalleesInTheTestsOfTheBase(String name, long calls, long before, long after) {
         assertThat(method(name).costs())
                 .containsExactly(new ChangedMethod.Compared(
                         "tests",
                         Optional.of(new Totals(calls, before, 0, 0, 0)),
                         new Totals(calls, after, 0, 0, 0),
                         name.equals("inner"),
-                        // the edited and the new test make three of its five calls
-                        name.equals("grows") ? Optional.of(new Totals(3, 141, 0, 0, 0)) : Optional.empty()));
+                        Optional.empty()));
     }
 
     @Test
@@ -142,7 +142,7 @@ final class CompareMethodsIT {
         assertThat(screen.lines().limit(2))
                 .last()
                 .asString()
-                .matches("Cart.grows\\(Cart.java:5\\) +2 +47 -> 407 .* 8.7 times +notice");
+                .matches("Cart.grows\\(Cart.java:5\\) +3 +47 -> 407 .* 8.7 times +notice");
     }
 
     @Test
