@@ -113,7 +113,7 @@ final class CompareQueriesIT {
                 }
                 """));
 
-        String screen = shop.compare("off", "", "--json", "../r.json").ends(3).out();
+        String screen = shop.compareIn("", "--json", "../r.json").ends(3).out();
 
         ReportDocument report = ReportDocument.read(Files.readString(folder.resolve("r.json")));
         assertThat(findings(report))
@@ -166,8 +166,7 @@ final class CompareQueriesIT {
                     """.formatted(server.url()));
             shop.commitOnBranch("Postage-Accept: app.Store#inlined +0% linear");
 
-            String screen =
-                    shop.compare("off", "", "--json", "../r.json").ends(3).out();
+            String screen = shop.compareIn("", "--json", "../r.json").ends(3).out();
 
             assertThat(findings(ReportDocument.read(Files.readString(folder.resolve("r.json")))))
                     .containsExactlyInAnyOrder("read-for-each-item at 5", "read-for-each-item at 6 fails");
