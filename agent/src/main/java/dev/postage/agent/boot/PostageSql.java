@@ -118,7 +118,9 @@ public final class PostageSql {
         PostageSqlCalls.current().leave(created != null && isStatement(created) ? created : null);
     }
 
-    /** Called by a caller of {@code ResultSet.next} with the result, and with the place for the rows in its counters. */
+    /**
+     * Called by a caller of {@code ResultSet.next} with the result, and with the place for the rows in its counters.
+     */
     @DontInline
     public static void advanced(boolean found, Object rows, long[] counts, int slot) {
         if (found) {

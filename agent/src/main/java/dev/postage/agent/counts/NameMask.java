@@ -7,8 +7,8 @@ import java.util.Map;
 
 /**
  * Hides credentials in the names that a program chooses, such as those of its dynamic tests, threads and files. A name
- * must be the same on every machine to be found in a baseline, so this hides nothing that could be part of it by chance.
- * It runs in the measured JVM, and therefore uses no regular expressions. Not thread-safe.
+ * must be the same on every machine to be found in a baseline, so this hides nothing that could be part of it by
+ * chance. It runs in the measured JVM, and therefore uses no regular expressions. Not thread-safe.
  */
 public final class NameMask {
     private static final int MIN_VALUE_LENGTH = 8;

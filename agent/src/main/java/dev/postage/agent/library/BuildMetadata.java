@@ -34,7 +34,8 @@ public final class BuildMetadata {
     private BuildMetadata() {}
 
     /**
-     * A text without the commit and the time that a build has filled in. Lines that its source has too stay as they are.
+     * A text without the commit and the time that a build has filled in. Lines that its source has too stay as they
+     * are.
      *
      * @param source empty if the build has generated all of the text
      */

@@ -140,8 +140,8 @@ record TestComparison(
             throws LaunchException, IOException, InterruptedException {
         if (!suites.reads().complete()) {
             findings.notes()
-                    .add(
-                            "NOT CHECKED: the tests read on more call paths than Postage records, so it may have missed a read for each item.");
+                    .add("NOT CHECKED: the tests read on more call paths than Postage records,"
+                            + " so it may have missed a read for each item.");
         }
         Predicate<Waste> silenced = waste -> options.noAdvice().stream().anyMatch(waste::isAt);
         List<QueryFinding> found = new QueryComparison(

@@ -75,9 +75,10 @@ public record ItemCost(
 
     /** Keeps the first items, and then the first new statements, which may run only once. For one use. */
     private static Predicate<Map.Entry<String, Long>> firstOrNew(MetricId metric, Optional<Recorded> baseline) {
-        Optional<Set<String>> known = baseline.filter(any -> metric.type() == MetricType.SQL_STATEMENTS)
-                .map(before ->
-                        Items.of(before.figures().steady(), metric.label()).keySet());
+        Optional<Set<String>> known = metric.type() == MetricType.SQL_STATEMENTS
+                ? baseline.map(before ->
+                        Items.of(before.figures().steady(), metric.label()).keySet())
+                : Optional.empty();
         AtomicInteger kept = new AtomicInteger();
         return item -> (kept.get() < MAX_PER_METRIC
                         || known.filter(old -> !old.contains(item.getKey())).isPresent())

@@ -45,8 +45,9 @@ public final class Secrets {
     private static final Pattern COMMONPLACE = Pattern.compile(".{0,5}|\\d+\\.\\d.*");
 
     /** These name the project, its branches and the machine, which messages must be able to name too. */
-    private static final Pattern PUBLIC_VARIABLE = Pattern.compile(
-            "(GITHUB|RUNNER|CI|BUILDKITE|CIRCLE|BITBUCKET|GIT|LC)_.*|(BRANCH|JOB(_BASE)?|HOST|LOG|USER)_?NAME|USER|LANG");
+    private static final Pattern PUBLIC_VARIABLE =
+            Pattern.compile("(GITHUB|RUNNER|CI|BUILDKITE|CIRCLE|BITBUCKET|GIT|LC)_.*|(BRANCH|JOB(_BASE)?|HOST|LOG"
+                    + "|USER)_?NAME|USER|LANG");
 
     private static final int MAX_INPUT_BYTES = 16 * 1024;
 

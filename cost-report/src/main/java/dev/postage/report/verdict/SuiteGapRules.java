@@ -21,7 +21,8 @@ public final class SuiteGapRules {
                                     .allMatch(check -> check.before().isEmpty())),
             new Rule<>(
                     "undecided row",
-                    "A row is over its limit, but there was no second run to rule out chance, or another platform may be the cause.",
+                    "A row is over its limit, but there was no second run to rule out chance, or"
+                            + " another platform may be the cause.",
                     it -> it.suite().tests().stream().anyMatch(JudgedTest::isUnsettled)
                             || it.suite().platform().stream()
                                     .anyMatch(effect -> !effect.unclear().isEmpty())),

@@ -46,7 +46,8 @@ public final class WideLimits {
 
     public static final Rule<RowLimit> MEMORY_FOR_SPEED = new Rule<>(
             "memory for speed",
-            "Without `--strict`, more objects and bytes are waived if the row saves an instruction for each added byte.",
+            "Without `--strict`, more objects and bytes are waived if the row saves an instruction"
+                    + " for each added byte.",
             it -> buysSpeed(it.row(), it.check()));
 
     public static final Rule<RowLimit> FEW_BYTES = new Rule<>(

@@ -49,8 +49,8 @@ final class Leftovers {
     }
 
     /**
-     * Deletes the files that tests have created or changed, and the folders that this leaves empty. The build copies its
-     * resources again, but the caller must restore any source file.
+     * Deletes the files that tests have created or changed, and the folders that this leaves empty. The build copies
+     * its resources again, but the caller must restore any source file.
      */
     void removeFrom(Path checkout, List<BuiltModule> modules) throws IOException {
         List<BuiltModule> compiled = modules.stream()

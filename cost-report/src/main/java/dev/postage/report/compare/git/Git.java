@@ -60,7 +60,8 @@ public record Git(Path directory, Map<String, String> variables, List<String> se
     }
 
     /**
-     * Like {@link #at}, for a submodule or its Git directory. Only the owners of this Git's folder and build are trusted.
+     * Like {@link #at}, for a submodule or its Git directory. Only the owners of this Git's folder and build are
+     * trusted.
      *
      * @throws LaunchException if the repository belongs to anyone else
      */

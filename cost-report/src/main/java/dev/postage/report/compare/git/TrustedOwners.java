@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 /** The users whose Git settings may run commands: the current user, and the owners of a folder and of its build. */
 record TrustedOwners(Path folder) {
 
-    /** Whether they own a working tree, its {@code .git}, its Git directory, and the common one of a linked worktree. */
+    /**
+     * Whether they own a working tree, its {@code .git}, its Git directory, and the common one of a linked worktree.
+     */
     boolean own(Path top) {
         Set<UserPrincipal> trusted = Stream.concat(
                         Stream.concat(Stream.of(""), ProjectCopy.BUILD_FILES.stream())

@@ -143,7 +143,10 @@ public final class QueryComparison {
         return found;
     }
 
-    /** The cause of a test that the read fails, with a statement that the base ran for no item; an empty name if it has none. */
+    /**
+     * The cause of a test that the read fails, with a statement that the base ran for no item; an empty name if it has
+     * none.
+     */
     private Optional<String> causeOfFailingTest(ItemCall call, List<TestSuite> suites) {
         return suites.stream()
                 .flatMap(suite -> suite.limits(LimitCheck.Outcome.BROKEN).stream()

@@ -53,8 +53,8 @@ record ModuleBase(
     }
 
     /**
-     * Follows a test whose method is gone to its only namesake, in a nested class or with other parameters, or else to the
-     * test that it was {@linkplain RewrittenTests rewritten} into.
+     * Follows a test whose method is gone to its only namesake, in a nested class or with other parameters, or else to
+     * the test that it was {@linkplain RewrittenTests rewritten} into.
      */
     private static Map<String, String> moves(Set<String> before, SuiteCost suite, TestCodeUse testCode) {
         Set<String> present =

@@ -107,8 +107,8 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
     }
 
     /**
-     * Runs some tests of the modules in these folders, and returns the costs of those that finished, by module. The same
-     * run builds the commit if necessary.
+     * Runs some tests of the modules in these folders, and returns the costs of those that finished, by module. The
+     * same run builds the commit if necessary.
      *
      * @param classes as in {@link TestSelection}, like {@code excluded}
      * @throws LaunchException if the commit does not build, or the tests of a module break down

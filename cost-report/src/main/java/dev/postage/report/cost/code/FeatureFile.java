@@ -27,7 +27,9 @@ record FeatureFile(String path, Set<String> words, Digest digest) {
         return new FeatureFile(path, words, new Digest().text(data));
     }
 
-    /** The words that each use of a step must have. An outline may take them from its table, so they can be anywhere. */
+    /**
+     * The words that each use of a step must have. An outline may take them from its table, so they can be anywhere.
+     */
     static Set<String> wordsOf(String expression) {
         String fixed = VARIABLE.matcher(expression.replaceAll("^\\^|\\$$", "")).replaceAll("?");
         return Stream.of(fixed.split(" "))

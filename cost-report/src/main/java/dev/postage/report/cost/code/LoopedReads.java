@@ -25,10 +25,10 @@ import org.objectweb.asm.tree.MethodNode;
  * already read at a commit whose tests never ran it. Not thread-safe.
  */
 public final class LoopedReads {
-    private static final String READING =
-            "java/sql/\\w*#executeQuery|org/springframework/jdbc/.*#query.*|org/springframework/web/client/.*#(get\\w+|exchange|retrieve)|java/net/http/HttpClient#send.*";
-    private static final String ITERATING =
-            "java/util/stream/.*|kotlin/(sequences|collections)/.*|org/springframework/data/domain/.*|.*#(forEach|removeIf|replaceAll|sort)";
+    private static final String READING = "java/sql/\\w*#executeQuery|org/springframework/jdbc/.*#query.*"
+            + "|org/springframework/web/client/.*#(get\\w+|exchange|retrieve)|java/net/http/HttpClient#send.*";
+    private static final String ITERATING = "java/util/stream/.*|kotlin/(sequences|collections)/.*"
+            + "|org/springframework/data/domain/.*|.*#(forEach|removeIf|replaceAll|sort)";
     private static final Pattern QUERY_OR_PATH = Pattern.compile("(?is)\\s*((select|from|with)\\s|/|https?:).*");
 
     /** The number of call paths can double with each level. */

@@ -196,7 +196,8 @@ public final class Loops {
     /**
      * The same for a call whose function is unknown.
      *
-     * @param loading whether the function loads a lazy collection, which may be the element or come from a {@code flatMap}
+     * @param loading whether the function loads a lazy collection, which may be the element or come from a {@code
+     *     flatMap}
      */
     boolean iteratesItems(AbstractInsnNode call, boolean loading) {
         return isData(elements.originOf(flow.operand(call, 0), !loading), "");
@@ -224,7 +225,9 @@ public final class Loops {
         return new Guards(flow, call, start).makeOccasional();
     }
 
-    /** Whether any of these values was computed from one of the sources, or was passed one by a call such as a setter. */
+    /**
+     * Whether any of these values was computed from one of the sources, or was passed one by a call such as a setter.
+     */
     boolean dependsOn(Collection<AbstractInsnNode> values, Set<AbstractInsnNode> sources) {
         Set<AbstractInsnNode> origins = new HashSet<>(sources);
         // a cursor is itself the current row

@@ -28,8 +28,8 @@ public final class MainCode {
     private static final String JPA =
             "(jakarta|javax)/persistence/\\w*(EntityManager|Query)|org/hibernate/(\\w*Session|query/\\w*Query)";
     private static final String JPA_READS = "find|get|get\\w*Result(List|Stream|OrNull)?|list|uniqueResult\\w*";
-    private static final String WRITES =
-            "(save|persist|merge|remove|delete|update|insert|upsert|put|post|patch|flush|execute(Large)?Update)([A-Z_].*)?";
+    private static final String WRITES = "(save|persist|merge|remove|delete|update|insert|upsert|put|post|patch|flush"
+            + "|execute(Large)?Update)([A-Z_].*)?";
     private static final String ASSOCIATION = ".*/persistence/((One|Many)To(One|Many)|ElementCollection);";
 
     /** By internal name. */
@@ -47,6 +47,15 @@ public final class MainCode {
         /** The same for a method, its overloads and their lambdas, at every commit. */
         String family() {
             return SourceNames.stable(type.name) + "#" + owner;
+        }
+
+        /** Where it creates a lambda or method reference with the name of this {@code Class#method}. */
+        Stream<AbstractInsnNode> functionsNamed(String function) {
+            return Stream.of(node.instructions.toArray())
+                    .filter(each -> each instanceof InvokeDynamicInsnNode
+                            && Target.of(each)
+                                    .filter(target -> function.endsWith("#" + target.name))
+                                    .isPresent());
         }
 
         /** The source line of an instruction, without a cost. */

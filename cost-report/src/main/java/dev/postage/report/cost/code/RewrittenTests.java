@@ -21,8 +21,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
  */
 public final class RewrittenTests {
     /** The classes whose methods only assert, stub, or work on plain values. */
-    private static final Pattern HARMLESS = Pattern.compile(
-            "(org/(junit|testng|assertj|hamcrest|mockito)|junit|com/google/common/truth|kotlin/(test|jvm)|io/(kotest|mockk))/.*"
+    private static final Pattern HARMLESS =
+            Pattern.compile("(org/(junit|testng|assertj|hamcrest|mockito)|junit|com/google/common/truth"
+                    + "|kotlin/(test|jvm)|io/(kotest|mockk))/.*"
                     + "|java/(util/(stream/|function/)?|time/|math/)[\\w$]+"
                     + "|java/lang/(String(Builder)?|Object|Boolean|Character|Byte|Short|Integer|Long|Float|Double)");
 

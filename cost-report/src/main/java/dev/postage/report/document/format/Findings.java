@@ -49,13 +49,14 @@ final class Findings {
 
     private static Stream<Finding> of(QueryFinding query) {
         LineCost line = query.waste().line();
-        return Stream.of(new Finding(
+        return line.file().isEmpty()
+                ? Stream.empty()
+                : Stream.of(new Finding(
                         new Place(line.className(), line.method(), line.file(), line.line()),
                         line.description(),
                         List.of(query.cause()),
                         QuerySections.sentences(query.waste()),
-                        query.fails() ? Finding.Level.CULPRIT : Finding.Level.NOTICE))
-                .filter(any -> !line.file().isEmpty());
+                        query.fails() ? Finding.Level.CULPRIT : Finding.Level.NOTICE));
     }
 
     private static Stream<Finding> of(ChangedMethod method) {

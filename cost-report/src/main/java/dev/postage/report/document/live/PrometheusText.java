@@ -70,7 +70,10 @@ public final class PrometheusText {
                         "background", "Work outside requests", jvm + "," + label("threads", name), metrics, cost));
     }
 
-    /** Joins each row with that of its failures. Both outcomes always have a series, so that their ratio is never missing. */
+    /**
+     * Joins each row with that of its failures. Both outcomes always have a series, so that their ratio is never
+     * missing.
+     */
     private void outcomes(String jvm, Map<String, ServiceTotals.Row> rows) {
         Map<String, Long> counts = new TreeMap<>();
         rows.forEach((name, row) -> {

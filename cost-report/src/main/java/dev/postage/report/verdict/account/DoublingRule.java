@@ -84,11 +84,11 @@ public final class DoublingRule {
     }
 
     private Optional<MetricId> metricOf(MethodKey method) {
+        // a first query is a statement, and work on other threads reads whatever has arrived
+        boolean comparesRows =
+                !work.isBackground() && ROWS.of(work.before(method).total()) > 0;
         return doubles(method, SQL, 1)
-                // a first query is a statement, and work on other threads reads whatever has arrived
-                .or(() -> doubles(method, ROWS, 1)
-                        .filter(any -> !work.isBackground()
-                                && ROWS.of(work.before(method).total()) > 0))
+                .or(() -> comparesRows ? doubles(method, ROWS, 1) : Optional.empty())
                 .or(() -> doubles(method, Metric.INSTRUCTIONS, MIN_INSTRUCTIONS))
                 // objects that save instructions are a trade, such as an index
                 .or(() -> doubles(method, Metric.BLOCKS, MIN_OBJECTS)

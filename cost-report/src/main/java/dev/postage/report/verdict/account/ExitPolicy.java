@@ -44,7 +44,8 @@ public record ExitPolicy(
                     it -> it.allChanges && !it.uncheckedMethods.isEmpty()),
             new Rule<>(
                     "missing module",
-                    "A module could not be built or tested, and a library has changed or a changed method was not checked.",
+                    "A module could not be built or tested, and a library has changed or a changed"
+                            + " method was not checked.",
                     it -> it.lacksModules && (it.otherLibraries || !it.uncheckedMethods.isEmpty())),
             MISSING_TESTS);
 

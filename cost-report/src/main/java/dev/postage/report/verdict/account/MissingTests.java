@@ -22,8 +22,8 @@ import java.util.function.Predicate;
  *
  * @param names at least one
  * @param mayHaveRunChange whether they keep the comparison from passing
- * @param leftOutAtBoth present if the agent left all of them out at both commits, as after a stack overflow: the changed
- *     methods that they may have run, which other tests then have to check
+ * @param leftOutAtBoth present if the agent left all of them out at both commits, as after a stack overflow: the
+ *     changed methods that they may have run, which other tests then have to check
  */
 public record MissingTests(List<String> names, boolean mayHaveRunChange, Optional<List<MethodKey>> leftOutAtBoth) {
     /**

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 public final class OutsideGrowth {
     public static final Rule<Background> BACKGROUND_TOTAL = new Rule<>(
             "background total",
-            "Unless its methods are compared by call, the total of the background threads fails beyond its limit if a change"
+            "Unless its methods are compared by call, the total of the background threads fails"
+                    + " beyond its limit if a change"
                     + " can have caused that, and timers, mocks or other tests cannot.",
             it -> it.growth().isBeyondDoubt(it.rows())
                     && !it.growth().code.isMostlyScaffolding(it.growth().now.remainder()));

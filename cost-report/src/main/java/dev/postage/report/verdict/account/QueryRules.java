@@ -3,7 +3,9 @@ package dev.postage.report.verdict.account;
 import dev.postage.report.verdict.Rule;
 import java.util.regex.Pattern;
 
-/** Decides which changes in the way that a project reads its data are regressions, whatever they cost in small tests. */
+/**
+ * Decides which changes in the way that a project reads its data are regressions, whatever they cost in small tests.
+ */
 public final class QueryRules {
     public static final Rule<LoopChange> READ_FOR_EACH_ITEM = new Rule<>(
             "read for each item",

@@ -59,7 +59,10 @@ public record GrownRow(
                         Shares.accountsFor((double) check.limit().measure().id().of(part), row.totalGrowth(check)));
     }
 
-    /** Whether growth that says little about production is only a notice. A row that includes its mocks has no such excuse. */
+    /**
+     * Whether growth that says little about production is only a notice. A row that includes its mocks has no such
+     * excuse.
+     */
     boolean allowsNotice() {
         return !suite.strict() && size == GrowthSize.LARGE && cost().whole().isPresent();
     }

@@ -138,7 +138,9 @@ public final class MeasuredRules implements CauseFinder {
                 .orElse(blamed);
     }
 
-    /** What the changes cost in a row. One that only adds a cheap check is left out, unless nothing else is to blame. */
+    /**
+     * What the changes cost in a row. One that only adds a cheap check is left out, unless nothing else is to blame.
+     */
     private List<ChangeCost> withoutChecks(OwnGrowth row) {
         List<ChangeCost> all = facts.costs().in(row);
         List<CodeChange> checks = facts.costs().checksAmong(all);

@@ -55,10 +55,11 @@ public final class EditedTests {
     }
 
     /**
-     * Tells which changed methods the edited tests may have to check. A shard cannot know, since other shards may have most
-     * of a method's work, and must not pass where one run of all tests would fail.
+     * Tells which changed methods the edited tests may have to check. A shard cannot know, since other shards may have
+     * most of a method's work, and must not pass where one run of all tests would fail.
      *
-     * @param work what they cost in all modules; asked for at most once, and only if needed. The result is not thread-safe
+     * @param work what they cost in all modules; asked for at most once, and only if needed. The result is not thread-
+     *     safe
      */
     public static Predicate<MethodKey> uncheckedIn(Supplier<MethodWorkload> work, boolean inShard) {
         List<MethodWorkload> once = new ArrayList<>();
@@ -80,8 +81,8 @@ public final class EditedTests {
     }
 
     /**
-     * For each row of a trial that can decide, the row that it stands for. It must have done all the work that it did at
-     * the base.
+     * For each row of a trial that can decide, the row that it stands for. It must have done all the work that it did
+     * at the base.
      *
      * @param trial the verdict on the base's tests, run on today's code
      * @param newName gives today's {@linkplain BaseCommit#nameOf name} of a row
