@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -67,8 +67,10 @@ public final class LoopedReads {
             return part.contains(" ") ? wordsOf(text).containsAll(wordsOf(part)) : text.equals(part);
         }
 
-        private static List<String> wordsOf(String text) {
-            return List.of(text.toLowerCase(Locale.ROOT).split("\\W+", 0));
+        private static Set<String> wordsOf(String text) {
+            Set<String> words = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+            words.addAll(List.of(text.split("\\W+", 0)));
+            return words;
         }
 
         Reads plus(Reads other) {
