@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** When the cached counts of a commit are reused. */
 final class SuiteCacheIT {
-    private static final ReportedTest SKIPPED = new ReportedTest("", "TillTest", "stores");
+    private static final ReportedTest SKIPPED = new ReportedTest("", "StoreTest", "stores");
     private static final SavedSuites SAVED = new SavedSuites(
             Map.of("", storedBaseline()),
             Map.of(),
