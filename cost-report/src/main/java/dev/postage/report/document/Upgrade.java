@@ -35,6 +35,17 @@ public record Upgrade(
         queries = List.copyOf(queries);
     }
 
+    /** A comparison or shard without findings on queries. */
+    public Upgrade(
+            List<JarChange> jars,
+            List<String> notes,
+            List<ChangedMethod> changedMethods,
+            List<String> benchmarksOverBudget,
+            List<String> background,
+            Optional<ShardResult> shard) {
+        this(jars, notes, changedMethods, benchmarksOverBudget, background, List.of(), shard);
+    }
+
     /** A whole comparison. */
     public Upgrade(
             List<JarChange> jars,
