@@ -143,7 +143,7 @@ final class AgentInstaller {
         RowsVersion rows = new RowsVersion(options.rowsVersion());
         boolean splitsRows = rows.splitsRows() && options.requests() && options.apart() && !options.pinned();
         WatchedCode watched = new WatchedCode(splitsRows, options.own());
-        ClassOrigins origins = new ClassOrigins(watched);
+        ClassOrigins origins = new ClassOrigins(watched, options.scaffolding());
         InvocationCosts points =
                 new InvocationCosts(instrumentation, registry, coverage, origins, options.skipsFailures());
         if (options.apart() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {

@@ -52,12 +52,17 @@ final class PostageKnownLock extends WeakReference<Object> {
     /** The caller must be muted. */
     PostageKnownLock(Object lock, int mode, long message) {
         super(lock);
-        boolean writable = mode == MONITOR || isOneOf(EXCLUSIVE_LOCKS, lock.getClass());
+        boolean writable = mode == MONITOR || isExclusive(lock.getClass());
         this.readStamp = mode == READ_STAMP;
         this.exclusive = writable && !readStamp;
         this.read = writable ? readStamp : isOneOf(READ_LOCKS, lock.getClass());
         this.addedBy = message;
         this.takenBy = message;
+    }
+
+    /** Whether the {@code lock} method of a class keeps other threads out. The caller must be muted. */
+    static boolean isExclusive(Class<?> type) {
+        return isOneOf(EXCLUSIVE_LOCKS, type);
     }
 
     private static boolean isOneOf(String[] names, Class<?> type) {

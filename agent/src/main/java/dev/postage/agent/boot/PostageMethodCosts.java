@@ -91,21 +91,31 @@ public final class PostageMethodCosts {
     /** A method begins. Its number is unique in its class. */
     @DontInline
     public static void begins(int classNumber, int number, String name) {
-        enter(classNumber, number, name, PostageMethodMeter.CALLS);
+        enter(classNumber, number, name, PostageMethodMeter.CALLS, null);
+    }
+
+    /** The same in an anonymous class. The family is the method's name without the number of that class. */
+    @DontInline
+    public static void begins(int classNumber, int number, String name, String family) {
+        enter(classNumber, number, name, PostageMethodMeter.CALLS, family);
     }
 
     /** A lambda of that method begins. */
     @DontInline
     public static void lambdaBegins(int classNumber, int number, String name) {
-        enter(classNumber, number, name, PostageMethodMeter.DEFERRED);
+        enter(classNumber, number, name, PostageMethodMeter.DEFERRED, null);
     }
 
-    private static void enter(int classNumber, int number, String name, int counted) {
+    private static void enter(int classNumber, int number, String name, int counted, String family) {
         PostageThread state = PostageThreads.current();
         PostageMethodMeter meter = state.methodMeter == null ? startBackground(state) : state.methodMeter;
         if (meter != null) {
             boolean fromScaffolding = meter.paused;
-            meter.enter(classNumber, number, name, counted, 0);
+            if (family == null) {
+                meter.enter(classNumber, number, name, counted, 0);
+            } else {
+                meter.enterFamily(classNumber, number, name, counted, family);
+            }
             if (fromScaffolding) {
                 PostageScaffolding.follow(state);
             }
@@ -185,12 +195,22 @@ public final class PostageMethodCosts {
         }
     }
 
-    /** A method is about to format a string or to call a logger. */
+    /** A method is about to format a string. */
     @DontInline
     public static void textBegins() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null) {
             meter.startStopwatch();
+        }
+    }
+
+    /** A method is about to call a logger. */
+    @DontInline
+    public static void logBegins() {
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null) {
+            meter.startStopwatch();
+            meter.setFlag(PostageMethodMeter.IN_LOGGER, true);
         }
     }
 
@@ -212,6 +232,7 @@ public final class PostageMethodCosts {
     public static void logEnds(int classNumber, int number, boolean afterFormatting) {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null) {
+            meter.setFlag(PostageMethodMeter.IN_LOGGER, false);
             long logging = meter.readStopwatch();
             long formatting = meter.swapFormatting(0);
             // the test runner's stream costs nothing

@@ -48,22 +48,27 @@ public final class PostageMethodMeter {
     static final int HTTP_CALLS = 17;
     static final int ROWS = 22;
 
+    /** The different locks that its calls took, and those of them that were older than the call. */
+    public static final int LOCKS = 23;
+
+    static final int SHARED_LOCKS = 24;
+
     /** The size of the arrays and other objects that are measured as they are allocated. */
-    public static final int ARRAY_BYTES = 23;
+    public static final int ARRAY_BYTES = 25;
 
     /** The instructions, objects and bytes of arrays that are left out. The rarer running totals begin here. */
-    static final int LEFT_OUT = 24;
+    static final int LEFT_OUT = 26;
 
     /** The instructions of single log lines, and of the method handles behind a record's methods. */
-    public static final int INCIDENTAL = 27;
+    public static final int INCIDENTAL = 29;
 
-    static final int MOCK_CALLS = 28;
+    static final int MOCK_CALLS = 30;
 
     /** How often the main code has waited or polled for input. */
-    static final int TURNS = 29;
+    static final int TURNS = 31;
 
     /** The number of columns. */
-    public static final int WIDTH = 30;
+    public static final int WIDTH = 32;
 
     // A frame is the offset of its row, followed by these flags.
     static final int CALL_SITE = 1;
@@ -71,8 +76,9 @@ public final class PostageMethodMeter {
     static final int NOT_MAIN = 4;
     static final int SCAFFOLDING = 8;
     static final int IN_RECORD = 16;
-    private static final int OUTERMOST = 32;
-    private static final int FLAG_BITS = 6;
+    static final int IN_LOGGER = 32;
+    private static final int OUTERMOST = 64;
+    private static final int FLAG_BITS = 7;
 
     private static final int RARE_TOTALS = WIDTH - LEFT_OUT;
 
@@ -91,6 +97,9 @@ public final class PostageMethodMeter {
     public long[] keys = new long[1];
 
     public String[] names = new String[1];
+
+    /** By row, the name that it shares with methods of other anonymous classes; null for any other row. */
+    private String[] families = new String[1];
 
     /** How many rows are in use, including row 0. */
     public int rows = 1;
@@ -120,6 +129,9 @@ public final class PostageMethodMeter {
     long objects;
     long arrayBytes;
 
+    /** Null until a method takes a lock. */
+    PostageMethodLocks locks;
+
     /** How often one-time work has begun since an exclusive frame came to the top. */
     int oneTimeSteps;
 
@@ -145,6 +157,7 @@ public final class PostageMethodMeter {
         }
         top = 0;
         mainFrames = 0;
+        locks = null;
         paused = false;
         hasRare = false;
     }
@@ -163,6 +176,23 @@ public final class PostageMethodMeter {
         push(row, flags);
     }
 
+    /**
+     * Enters a method of an anonymous class. Reports add up its family, so a call inside another of them is recursive.
+     *
+     * @param family an interned string
+     */
+    @SuppressWarnings("ReferenceEquality") // equals would be counted
+    void enterFamily(int classNumber, int number, String name, int counted, String family) {
+        int row = rowFor(classNumber, number, name);
+        families[row / WIDTH] = family;
+        int frame = top;
+        while (frame > 0 && families[(stack[frame] >> FLAG_BITS) / WIDTH] != family) {
+            frame--;
+        }
+        cells[row + counted] += frame == 0 ? 1 : 0;
+        push(row, 0, frame == 0);
+    }
+
     /** Finds or adds a row, and makes room for one more frame. */
     int rowFor(int classNumber, int number, String name) {
         int row = find(classNumber, number);
@@ -170,8 +200,11 @@ public final class PostageMethodMeter {
     }
 
     void push(int row, int flags) {
+        push(row, flags, cells[row + DEPTH] == 0);
+    }
+
+    private void push(int row, int flags, boolean outermost) {
         pause(false);
-        boolean outermost = cells[row + DEPTH] == 0;
         if (isExclusive(stack[top])) {
             var unused = stopCharging();
         }
@@ -360,6 +393,23 @@ public final class PostageMethodMeter {
         }
     }
 
+    /**
+     * Charges a lock to the calls that have begun since it was last taken.
+     *
+     * @param takenAt the {@link #instructions} at that time; negative if it is new
+     */
+    void chargeLock(long takenAt, boolean shared) {
+        for (int frame = top; frame > 0; frame--) {
+            if ((stack[frame] & OUTERMOST) != 0) {
+                if (starts[frame * TOTALS] <= takenAt) {
+                    return;
+                }
+                cells[(stack[frame] >> FLAG_BITS) + LOCKS]++;
+                cells[(stack[frame] >> FLAG_BITS) + SHARED_LOCKS] += shared ? 1 : 0;
+            }
+        }
+    }
+
     private int makeRoom(int classNumber, int number, String name) {
         PostageThread muted = PostageThreads.mute();
         try {
@@ -385,12 +435,14 @@ public final class PostageMethodMeter {
             cells = copy(cells, rows * WIDTH, new long[2 * rows * WIDTH]);
             keys = copy(keys, rows, new long[2 * rows]);
             names = copy(names, rows, new String[2 * rows]);
+            families = copy(families, rows, new String[2 * rows]);
         }
         for (int column = 0; column < WIDTH; column++) {
             cells[rows * WIDTH + column] = 0;
         }
         keys[rows] = (long) classNumber << Integer.SIZE | number;
         names[rows] = name;
+        families[rows] = null;
         offsets[classNumber][number] = rows++ * WIDTH;
     }
 

@@ -78,9 +78,8 @@ public final class PostageSharedLocks {
     /** The same in a JVM with buffers. */
     @DontInline
     public static void entersMonitor(Object monitor, int classNumber, int slot) {
-        PostageSharedLocks locks = monitor == null ? null : ofMessage();
-        if (locks != null) {
-            locks.takes(monitor, classNumber, slot, NO_SLOT);
+        if (monitor != null) {
+            takesBuffered(monitor, classNumber, slot, NO_SLOT);
         }
     }
 
@@ -114,9 +113,8 @@ public final class PostageSharedLocks {
     @DontInline
     public static void locked(int readSlot, Object lock, int classNumber, int slot) {
         try {
-            PostageSharedLocks locks = readSlot == NO_SLOT ? null : ofMessage();
-            if (locks != null) {
-                locks.takes(lock, classNumber, slot, readSlot);
+            if (readSlot != NO_SLOT) {
+                takesBuffered(lock, classNumber, slot, readSlot);
             }
         } catch (VirtualMachineError fullHeapOrStack) {
             // as above
@@ -188,13 +186,23 @@ public final class PostageSharedLocks {
         }
     }
 
-    private void takes(Object lock, int classNumber, int slot, int readSlot) {
+    private static void takesBuffered(Object lock, int classNumber, int slot, int readSlot) {
+        PostageSharedLocks locks = ofMessage();
+        boolean shared = locks != null && locks.takes(lock, classNumber, slot, readSlot);
+        if (PostageMethodCosts.on && slot != readSlot) {
+            PostageMethodLocks.takes(lock, readSlot == NO_SLOT, shared);
+        }
+    }
+
+    /** Returns whether the lock is shared. */
+    private boolean takes(Object lock, int classNumber, int slot, int readSlot) {
         PostageMessage message = message();
         int site = PostageMeter.hash(classNumber, slot);
         PostageKnownLock known = PostageKnownLocks.take(lock, mode(slot, readSlot), message, site, cell);
         if (counts(known, readSlot == NO_SLOT, message)) {
             PostageCounters.add(1, classNumber, known.read ? readSlot : slot);
         }
+        return isShared(known, message);
     }
 
     private static int mode(int slot, int readSlot) {

@@ -53,6 +53,7 @@ import java.util.regex.Pattern;
  * @param skipsFailures whether a test's run has no cost if it ends with an exception
  * @param methods the names of the changed source files, if the project's methods are totalled with their callees
  * @param byLine whether every call in them gets its own cost too, without that of the project's other code
+ * @param scaffolding the absolute paths of the folders and jars of other modules that only the tests depend on
  */
 public record AgentOptions(
         Path out,
@@ -90,7 +91,8 @@ public record AgentOptions(
         boolean longTimeouts,
         boolean skipsFailures,
         Optional<Set<String>> methods,
-        boolean byLine) {
+        boolean byLine,
+        List<String> scaffolding) {
 
     /**
      * Reads the text after {@code -javaagent:jar=}.

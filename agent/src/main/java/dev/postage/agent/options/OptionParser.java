@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, warmup, woven, jdk, startup, clock, date, timeouts, failures, contacts and hold";
+            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, scaffolding, warmup, woven, jdk, startup, clock, date, timeouts, failures, contacts and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -49,6 +49,7 @@ final class OptionParser {
     private final List<String> metrics = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final List<String> own = new ArrayList<>();
+    private final List<String> scaffolding = new ArrayList<>();
     private long warmUp;
     private boolean held;
     private Optional<Set<String>> methods = Optional.empty();
@@ -118,6 +119,7 @@ final class OptionParser {
             case "tree" -> tree(value);
             case "lines" -> lines.add(value);
             case "methods" -> setMethods(key, value);
+            case "scaffolding" -> scaffolding.add(value);
             case "warmup" -> warmUp = OptionValues.number(key, value);
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
             case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
@@ -199,7 +201,8 @@ final class OptionParser {
                 longTimeouts,
                 skipsFailures,
                 !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods,
-                byLine);
+                byLine,
+                List.copyOf(scaffolding));
     }
 
     private void setMethods(String key, String value) {

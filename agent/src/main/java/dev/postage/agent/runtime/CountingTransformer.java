@@ -295,6 +295,9 @@ public final class CountingTransformer implements ClassFileTransformer {
         if (ClassOrigins.isTestCode(className, domain)) {
             return Detail.TESTS;
         }
+        if (origins.isPresent() && origins.get().isScaffolding(className, domain)) {
+            return Detail.SCAFFOLDING;
+        }
         boolean main = ClassOrigins.isMainCode(className, domain);
         boolean spied = source == Source.RETRANSFORMED && !Scaffolding.isTestTool(className);
         return !main && (spied || Scaffolding.implementsMainCode(className))

@@ -93,6 +93,7 @@ public final class BootClasses {
         lazy("PostageMethodCalls"),
         lazy("PostageLayout"),
         early("PostageMethodMeter"),
+        early("PostageMethodLocks"),
         early("PostageMethodCosts"),
         early("PostageScaffolding"),
         early("PostageRepeats"),

@@ -95,7 +95,7 @@ final class PostageMethodCostsTest {
     @Test
     void excusesNothingAfterALoggerHasThrown() {
         thread.main(ORDER, () -> {
-            PostageMethodCosts.textBegins();
+            PostageMethodCosts.logBegins();
             thread.work(50_000);
             log(LINE, false, () -> thread.work(1_000));
         });
@@ -110,7 +110,7 @@ final class PostageMethodCostsTest {
     }
 
     private static void log(int line, boolean afterFormatting, Runnable logger) {
-        PostageMethodCosts.textBegins();
+        PostageMethodCosts.logBegins();
         logger.run();
         PostageMethodCosts.logEnds(CLASS, line, afterFormatting);
     }

@@ -40,6 +40,43 @@ final class PostageMethodMeterTest {
     }
 
     @Test
+    void chargesNestedAnonymousClassesOfOneFamilyOnce() {
+        PostageMethodCosts.begins(CLASS, ORDER, "Flow$1.emit", "Flow$.emit");
+        PostageMethodCosts.begins(CLASS, PRICE, "Flow$2.emit", "Flow$.emit");
+        thread.work(100);
+        PostageMethodCosts.ends(CLASS, PRICE, false);
+        PostageMethodCosts.ends(CLASS, ORDER, false);
+        PostageMethodCosts.begins(CLASS, PRICE, "Flow$2.emit", "Flow$.emit");
+        thread.work(7);
+        PostageMethodCosts.ends(CLASS, PRICE, false);
+
+        assertThat(thread.cell(ORDER, INSTRUCTIONS)).isEqualTo(100);
+        assertThat(thread.cell(PRICE, INSTRUCTIONS)).isEqualTo(7);
+        assertThat(thread.cell(PRICE, CALLS)).isOne();
+    }
+
+    @Test
+    void chargesEachCallOnceForALockWhichIsSharedIfItIsOlder() {
+        PostageMethodLocks locks = new PostageMethodLocks();
+        Runnable locksTwice = () -> {
+            locks.charge(thread.meter, 4096, /* longLived= */ false);
+            thread.work(1);
+            locks.charge(thread.meter, 4096, /* longLived= */ false);
+            thread.work(1);
+        };
+        thread.main(ORDER, () -> {
+            thread.main(PRICE, locksTwice);
+            thread.main(PRICE, locksTwice);
+            thread.main(PRICE, locksTwice);
+        });
+
+        assertThat(thread.cell(PRICE, PostageMethodMeter.LOCKS)).isEqualTo(3);
+        assertThat(thread.cell(PRICE, PostageMethodMeter.SHARED_LOCKS)).isEqualTo(2);
+        assertThat(thread.cell(ORDER, PostageMethodMeter.LOCKS)).isOne();
+        assertThat(thread.cell(ORDER, PostageMethodMeter.SHARED_LOCKS)).isZero();
+    }
+
+    @Test
     void endsTheCallsThatAnExceptionHasLeftOpen() {
         thread.main(ORDER, () -> {
             PostageMethodCosts.callBegins(CLASS, PRICE, "call");

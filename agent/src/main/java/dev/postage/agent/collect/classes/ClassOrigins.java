@@ -34,10 +34,15 @@ public final class ClassOrigins {
     private String[] names = new String[0];
     private final Set<Integer> callbacks = new HashSet<>();
     private final WatchedCode watched;
+    private final List<String> scaffolding;
 
-    /** @param watched is told about the project's main classes */
-    public ClassOrigins(WatchedCode watched) {
+    /**
+     * @param watched is told about the project's main classes
+     * @param scaffolding the absolute paths of the folders and jars that only support the tests
+     */
+    public ClassOrigins(WatchedCode watched, List<String> scaffolding) {
         this.watched = watched;
+        this.scaffolding = scaffolding;
     }
 
     /** To be called before a class is instrumented. The domain may be null. */
@@ -78,6 +83,13 @@ public final class ClassOrigins {
     /** The same for its tests. */
     public static boolean isTestCode(String className, ProtectionDomain domain) {
         return isOwn(className, domain, true);
+    }
+
+    /** Whether a class is from a module that only supports the tests, whatever its folder is called. */
+    public boolean isScaffolding(String className, ProtectionDomain domain) {
+        URL url = domain == null || scaffolding.isEmpty() ? null : fileOf(className, domain);
+        return url != null
+                && scaffolding.contains(new CodeLocation(0, url).file().getPath());
     }
 
     private static boolean isOwn(String className, ProtectionDomain domain, boolean ofTests) {

@@ -48,6 +48,8 @@ public final class MethodMeters {
             "file.syncs",
             "file.operations",
             "sql.rows",
+            InclusiveCost.LOCKS,
+            InclusiveCost.SHARED_LOCKS,
             InclusiveCost.ARRAY_BYTES,
             InclusiveCost.SCAFFOLDING,
             InclusiveCost.SCAFFOLDING_OBJECTS,
@@ -64,7 +66,8 @@ public final class MethodMeters {
 
     static {
         for (BuiltInMetric metric : BuiltInMetric.values()) {
-            int event = EVENTS.indexOf(metric.label());
+            // a row counts its shared locks once for each test, and a method once for each call
+            int event = metric == BuiltInMetric.LOCKS_SHARED ? -1 : EVENTS.indexOf(metric.label());
             COLUMN_OF_METRIC[metric.number()] = event < 0 ? IGNORED : (byte) (PostageMethodMeter.DEFERRED + event);
         }
     }
@@ -157,7 +160,7 @@ public final class MethodMeters {
     /** By line, a call of the project's own code costs nothing. A large suite would have millions of such rows. */
     private static boolean isFree(long[] row) {
         boolean free = PostageMethodCosts.byLine && row[PostageMethodMeter.INSTRUCTIONS] == 0;
-        for (int column = PostageMethodMeter.STATEMENTS; free && column < PostageMethodMeter.ARRAY_BYTES; column++) {
+        for (int column = PostageMethodMeter.STATEMENTS; free && column < PostageMethodMeter.LOCKS; column++) {
             free = row[column] == 0;
         }
         return free;

@@ -62,6 +62,17 @@ public final class MeteredClass {
                         : Scaffolding.isSetUp(plan.facts().annotations, plan.name()));
     }
 
+    /** Drops the numbers that compilers give to anonymous and local classes. */
+    private static String withoutNumbers(String className) {
+        StringBuilder name = new StringBuilder();
+        for (char each : className.toCharArray()) {
+            if (each < '0' || each > '9' || name.length() == 0 || name.charAt(name.length() - 1) != '$') {
+                name.append(each);
+            }
+        }
+        return name.toString();
+    }
+
     private void identify(MethodVisitor mv, String name) {
         numbers.putIfAbsent(name, numbers.size());
         mv.visitLdcInsn(CounterCalls.CLASS_NUMBER);
@@ -97,13 +108,23 @@ public final class MeteredClass {
         public void begins(MethodVisitor mv) {
             identify(mv, name); // class, number
             if (isMainCode()) {
-                mv.visitLdcInsn(name); // class, number, name
-                CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;)V"); // (empty)
+                mainCodeBegins(mv);
                 return;
             }
             CounterCalls.call(mv, SCAFFOLDING, detail == Detail.PRODUCTION ? "productionBegins" : entry, "(II)V");
             if (Scaffolding.answersMock(plan.className(), plan.name())) {
                 CounterCalls.call(mv, SCAFFOLDING, "mockAnswers", "()V");
+            }
+        }
+
+        private void mainCodeBegins(MethodVisitor mv) {
+            mv.visitLdcInsn(name); // class, number, name
+            String family = withoutNumbers(plan.className());
+            if (entry.equals("begins") && !plan.constructor() && !family.equals(plan.className())) {
+                mv.visitLdcInsn(InclusiveCost.join(family, plan.name(), plan.descriptor())); // ..., family
+                CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;Ljava/lang/String;)V"); // (empty)
+            } else {
+                CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;)V"); // (empty)
             }
         }
 
@@ -127,7 +148,7 @@ public final class MeteredClass {
             boolean ofRecord = owner.equals("java/lang/runtime/ObjectMethods");
             // up to Java 17, a record formats its text as slowly as a logger
             if (Scaffolding.logs(owner, callee) || (ofRecord && plan.name().equals("toString"))) {
-                CounterCalls.call(mv, COSTS, "textBegins", "()V");
+                CounterCalls.call(mv, COSTS, "logBegins", "()V");
                 afterCall = LOG_ENDS;
             } else if (Scaffolding.formats(owner, callee)) {
                 CounterCalls.call(mv, COSTS, "textBegins", "()V");

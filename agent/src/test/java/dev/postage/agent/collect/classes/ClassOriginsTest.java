@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.library.handler.WatchedCode;
 import java.security.ProtectionDomain;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClassOriginsTest {
     @Test
     void findsARewrittenClassOnTheClassPathButNotAGeneratedOne() {
-        ClassOrigins origins = new ClassOrigins(new WatchedCode(false, Optional.empty()));
+        ClassOrigins origins = new ClassOrigins(new WatchedCode(false, Optional.empty()), List.of());
         ProtectionDomain nowhere = new ProtectionDomain(null, null);
         String name = getClass().getName().replace('.', '/');
 
