@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.cli.comparison.ComparisonRun;
+import dev.postage.report.cli.options.HotOption;
 import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.PositionalArguments;
 import dev.postage.report.cli.options.TimedOption;
@@ -42,6 +43,9 @@ final class ComparisonOptions {
             description = "Fail ordinary tests on small growth too, such as one more object, and a changed method"
                     + " that costs twice as much.")
     private boolean strict;
+
+    @Mixin
+    private HotOption hot = new HotOption();
 
     @Option(
             names = "--require-checked",
@@ -127,6 +131,7 @@ final class ComparisonOptions {
                 limits,
                 strict,
                 requireChecked,
+                hot.names(),
                 subject,
                 allBenchmarks,
                 arguments.program().orElse(List.of()),

@@ -1,6 +1,7 @@
 package dev.postage.report.cli;
 
 import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cli.options.HotOption;
 import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.LoadOptions;
 import dev.postage.report.cli.options.PositionalArguments;
@@ -50,7 +51,7 @@ final class CountCommand extends LaunchingCommand {
 
     /** The options that apply to the tests of a project. */
     private static final Set<String> FOR_TESTS =
-            Set.of("--tests", "--include", "--json", "--markdown", "--verbose", "--lines", "--no-advice");
+            Set.of("--tests", "--include", "--json", "--markdown", "--verbose", "--lines", "--no-advice", "--hot");
 
     @Option(names = "--tests", description = ProjectRun.HELP)
     private boolean tests;
@@ -60,6 +61,9 @@ final class CountCommand extends LaunchingCommand {
             paramLabel = "PATH_OR_GLOB",
             description = "With the tests of a project: a file that Git ignores, but the build needs; can be repeated.")
     private List<String> included = new ArrayList<>();
+
+    @Mixin
+    private HotOption hot = new HotOption();
 
     @Mixin
     private ProgramOptions program = new ProgramOptions();
@@ -106,9 +110,9 @@ final class CountCommand extends LaunchingCommand {
     ReportDocument written() throws LaunchException, IOException, InterruptedException {
         Optional<String> forProgram = optionBesides(FOR_TESTS);
         if (!tests && (!words.isEmpty() || forProgram.isPresent() || !Build.isIn(console.directory()))) {
-            if (!included.isEmpty()) {
-                throw new UsageException(
-                        "--include only applies to the tests of a project. Add --tests, or leave it out");
+            if (!included.isEmpty() || !hot.names().isEmpty()) {
+                throw new UsageException((included.isEmpty() ? "--hot" : "--include")
+                        + " only applies to the tests of a project. Add --tests, or leave it out");
             }
             return measured().document();
         }
@@ -121,7 +125,7 @@ final class CountCommand extends LaunchingCommand {
                         cleanup,
                         PositionalArguments.of(spec.commandLine(), words).forBuild(),
                         included)
-                .lines(reporting.writer(console), reporting.noAdvice());
+                .lines(reporting.writer(console), reporting.noAdvice(), hot.names());
     }
 
     /** Measures the program, and writes the result. */

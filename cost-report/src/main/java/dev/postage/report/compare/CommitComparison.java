@@ -94,6 +94,9 @@ final class CommitComparison {
             if (suites.isPresent()) {
                 compareTests(suites.get(), further);
             }
+            if (suites.isEmpty() && !further.isEmpty() && !options.hot().isEmpty()) {
+                throw new LimitException("--hot applies to ordinary tests, but none were compared. Add --tests");
+            }
             if (!further.isEmpty()) {
                 compareFurther(meter, further);
             }

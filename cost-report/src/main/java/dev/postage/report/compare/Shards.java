@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,7 +75,7 @@ public final class Shards {
                 base.hash(),
                 head + changes,
                 Optional.of(Sha256.abbreviated(repository.tree(base.hash()) + repository.tree(head) + changes)),
-                Sha256.abbreviated(choices.toString()),
+                Sha256.abbreviated(choices + String.join(" ", new TreeSet<>(options.hot()))),
                 options.strict(),
                 options.requireChecked(),
                 lines);
@@ -189,6 +190,7 @@ public final class Shards {
                 all.benchmarksOverBudget(),
                 background(all),
                 all.queries(),
+                all.hotMethods(),
                 Optional.empty())));
         ReportDocument accepted = CommitMessages.of(request.acceptLines()).applyTo(report);
         return modules.settle(new Account(accepted).settled(request.requireChecked()));

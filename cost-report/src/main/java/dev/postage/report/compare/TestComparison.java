@@ -13,6 +13,7 @@ import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.methods.QueryComparison;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.HotPaths;
 import dev.postage.report.compare.suites.MovedTests;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparison;
@@ -35,7 +36,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -89,15 +92,21 @@ record TestComparison(
             throws LaunchException, LimitException, IOException, InterruptedException {
         // once it is committed or merged, the working tree is the base of the next comparison
         save(now, suites);
+        HotMarks marks = new HotMarks(checkout.repository(), now, suites, options.hot());
         Optional<SavedSuites> cached = cachedBase(suites);
         Optional<CountedSuites> counted = cached.isPresent() ? Optional.empty() : Optional.of(count(base));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
         return judge(
-                new MovedTests(before, suites), counted, checkout.movedToNewerJdk() ? count(now) : suites, findings);
+                new MovedTests(before, suites),
+                counted,
+                checkout.movedToNewerJdk() ? count(now) : suites,
+                marks,
+                findings);
     }
 
     /** @param counted the base's run; empty if its counts came from the cache */
-    private Result judge(MovedTests moved, Optional<CountedSuites> counted, CountedSuites suites, Findings findings)
+    private Result judge(
+            MovedTests moved, Optional<CountedSuites> counted, CountedSuites suites, HotMarks marks, Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
         checkout.steps().step("comparing the tests");
         SavedSuites before = options.shard().isPresent() ? moved.followed().withModulesOf(suites) : moved.followed();
@@ -109,6 +118,9 @@ record TestComparison(
                         suites,
                         moved,
                         methods.edits(),
+                        new HotPaths(
+                                marks.withThoseOf(base, before, methods.edits(), findings.notes()),
+                                hasOtherLibraries()),
                         checkout.unchangedFileNames(base, now),
                         options.limits(),
                         options.strict(),
@@ -187,6 +199,14 @@ record TestComparison(
                 checkout,
                 commit,
                 new SuiteAgent(AgentJar.loadable(), cache.classFolder(folder), List.of("methods=" + changedFiles())));
+    }
+
+    private boolean hasOtherLibraries() {
+        return !filesOf(libraries(base)).equals(filesOf(libraries(now)));
+    }
+
+    private static Set<Path> filesOf(Map<String, List<Jar>> libraries) {
+        return libraries.values().stream().flatMap(List::stream).map(Jar::file).collect(Collectors.toSet());
     }
 
     private Path changedFiles() {

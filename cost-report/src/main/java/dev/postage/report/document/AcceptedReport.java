@@ -37,11 +37,15 @@ public final class AcceptedReport {
         Stream<Map<Record, Excess>> growth = Stream.concat(
                 report.measured().stream().map(AcceptedReport::growthOf),
                 report.suites().stream().map(AcceptedReport::growthOf));
-        List<Excess> ofRows = Stream.concat(
+        List<Excess> ofRows = Stream.of(
                         growth.flatMap(each -> each.values().stream()),
                         QueryFinding.in(report).stream()
                                 .filter(QueryFinding::fails)
-                                .map(QueryFinding::excess))
+                                .map(QueryFinding::excess),
+                        HotMethod.in(report).stream()
+                                .flatMap(method -> method.costs().stream())
+                                .flatMap(cost -> cost.excess().stream()))
+                .flatMap(each -> each)
                 .toList();
         Set<String> causes =
                 ofRows.stream().flatMap(each -> each.causes().stream()).collect(Collectors.toSet());
@@ -84,15 +88,21 @@ public final class AcceptedReport {
     }
 
     private Upgrade accepted(Upgrade upgrade) {
-        return upgrade.withChanges(
-                upgrade.changedMethods().stream()
-                        .map(method -> method.decided(
-                                Optional.of(method).filter(doubled::contains).map(own -> decision(own.excess()))))
-                        .toList(),
-                upgrade.queries().stream()
-                        .map(query -> query.decided(
-                                Optional.of(query).filter(QueryFinding::fails).map(own -> decision(own.excess()))))
-                        .toList());
+        List<HotMethod> hot = upgrade.hotMethods().stream()
+                .map(method -> method.decided(this::decision))
+                .toList();
+        return upgrade.withHotMethods(hot)
+                .withChanges(
+                        upgrade.changedMethods().stream()
+                                .map(method -> method.decided(Optional.of(method)
+                                        .filter(doubled::contains)
+                                        .map(own -> decision(own.excess()))))
+                                .toList(),
+                        upgrade.queries().stream()
+                                .map(query -> query.decided(Optional.of(query)
+                                        .filter(QueryFinding::fails)
+                                        .map(own -> decision(own.excess()))))
+                                .toList());
     }
 
     private Acceptance decision(Excess excess) {

@@ -58,7 +58,8 @@ public record Account(ReportDocument report) {
                 missingTests(),
                 otherLibraries,
                 checkedNothing(),
-                uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()));
+                uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()),
+                HotMethod.in(report).stream().anyMatch(HotMethod::isUnchecked));
         List<String> rules = policy.overruling(report.outcome());
         Optional<ExitCode> code = policy.overrule(report.outcome());
         List<TestSuite> suites = report.suites().stream()
@@ -247,7 +248,8 @@ public record Account(ReportDocument report) {
                         report.measured().stream().flatMap(measured -> measured.metricDetails().acceptances().stream()),
                         report.suites().stream().flatMap(suite -> suite.checked().acceptances().stream()),
                         ChangedMethod.in(report).stream().flatMap(method -> method.acceptance().stream()),
-                        QueryFinding.in(report).stream().flatMap(query -> query.acceptance().stream()))
+                        QueryFinding.in(report).stream().flatMap(query -> query.acceptance().stream()),
+                        HotMethod.in(report).stream().flatMap(HotMethod::acceptances))
                 .flatMap(each -> each)
                 .distinct()
                 .toList();

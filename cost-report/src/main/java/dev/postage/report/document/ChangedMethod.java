@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -17,6 +18,7 @@ import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.accept.AcceptLine;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.accept.Excess;
+import dev.postage.report.verdict.account.DoublingRule;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +27,7 @@ import java.util.Optional;
  *
  * @param code its line is the changed one that costs most
  * @param costs in the tests and in each scenario that ran it, starting with the one that matters most
- * @param doubled the metric in which the first of those has doubled, which earns a notice
+ * @param doubled the metric in which the first of those has doubled, or that of a new lock, which earns a notice
  * @param fails whether that fails the comparison
  * @param acceptance the decision on that failure
  * @param lines its lines that have code
@@ -74,7 +76,7 @@ public record ChangedMethod(
                 return percent() > 0
                         || after.sqlStatements() > before.orElseThrow().sqlStatements();
             }
-            Totals old = before.orElse(new Totals(0, 0, 0, 0, 0));
+            Totals old = before.orElse(Totals.of(MethodCost.NONE));
             return readsMoreRows()
                     || after.sqlStatements() > old.sqlStatements()
                     || after.instructions() - old.instructions() > old.instructions() / 100
@@ -105,7 +107,10 @@ public record ChangedMethod(
             long sqlStatements,
 
             @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            long sqlRows) {
+            long sqlRows,
+
+            @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            long sharedLocks) {
         public static Totals of(MethodCost cost) {
             Counts total = cost.total();
             return new Totals(
@@ -113,7 +118,8 @@ public record ChangedMethod(
                     total.instructions(),
                     total.blocks(),
                     total.extra("sql.statements"),
-                    total.extra("sql.rows"));
+                    total.extra("sql.rows"),
+                    total.extra(InclusiveCost.SHARED_LOCKS));
         }
 
         /** The sum in one of its metrics. */
@@ -122,6 +128,7 @@ public record ChangedMethod(
                 case INSTRUCTIONS -> instructions;
                 case OBJECTS -> objects;
                 case SQL_ROWS -> sqlRows;
+                case LOCKS_SHARED -> sharedLocks;
                 default -> sqlStatements;
             };
         }
@@ -149,6 +156,11 @@ public record ChangedMethod(
         return advice.stream().anyMatch(each -> each.rule().equals(ChangedLineWaste.MOCK_IN_LOOP));
     }
 
+    /** Whether its notice is for a new lock. */
+    public boolean takesNewLock() {
+        return doubled.equals(Optional.of(DoublingRule.SHARED_LOCKS));
+    }
+
     /** Whether the base has no such method. */
     public boolean wasAdded() {
         return code.kind() == CodeChange.Kind.ADDED;
@@ -171,7 +183,7 @@ public record ChangedMethod(
                 List.of(cause()),
                 metric,
                 new LimitCheck(
-                        // rows have no default limit, and a ceiling treats all four metrics alike
+                        // rows have no default limit, and a ceiling treats all these metrics alike
                         Limit.defaultsFor(List.of(Metric.INSTRUCTIONS)).get(0),
                         now,
                         Optional.of(new Amount(before.in(metric), before.calls())),

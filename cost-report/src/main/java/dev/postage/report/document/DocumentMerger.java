@@ -98,9 +98,11 @@ final class DocumentMerger {
                         report.measured().stream().map(it -> it.verdict().exitCode()),
                         report.suites().stream().map(TestSuite::outcome)));
         Stream<ExitCode> methods = all.stream()
-                .flatMap(report -> Stream.concat(
+                .flatMap(report -> Stream.of(
                         ChangedMethod.in(report).stream().map(ChangedMethod::fails),
-                        QueryFinding.in(report).stream().map(QueryFinding::fails)))
+                        QueryFinding.in(report).stream().map(QueryFinding::fails),
+                        HotMethod.in(report).stream().map(HotMethod::fails)))
+                .flatMap(each -> each)
                 .map(ExitPolicy::ofMethod);
         boolean failed = all.stream().anyMatch(report -> !report.failed().isEmpty());
         return ExitPolicy.merged(all.stream().map(ReportDocument::outcome), Stream.concat(parts, methods), failed);

@@ -89,6 +89,7 @@ public record ShardResult(
                 it.benchmarksOverBudget(),
                 it.background(),
                 it.queries(),
+                it.hotMethods(),
                 Optional.of(this)));
     }
 }

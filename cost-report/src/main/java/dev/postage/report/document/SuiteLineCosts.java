@@ -11,9 +11,16 @@ import java.util.List;
  * @param costliest the most expensive lines and those with advice, the most expensive first
  * @param advice the work that could be avoided, the most expensive first
  * @param methods all lines of the methods that matter, the most important method first
+ * @param hotMethods each with its cost in all tests, and in the one in which a call costs most
  */
 public record SuiteLineCosts(
         @AtLeast(0) long instructions,
         List<TestedLines.Line> costliest,
         @OmittedIfEmpty List<Waste> advice,
-        @OmittedIfEmpty List<MethodLines> methods) {}
+        @OmittedIfEmpty List<MethodLines> methods,
+        @OmittedIfEmpty List<HotMethod> hotMethods) {
+
+    public SuiteLineCosts with(List<HotMethod> hot) {
+        return new SuiteLineCosts(instructions, costliest, advice, methods, hot);
+    }
+}

@@ -1,9 +1,12 @@
 package dev.postage.report.document;
 
+import dev.postage.report.runs.MethodKey;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +18,7 @@ import java.util.stream.Stream;
  * @param benchmarksOverBudget the names of the benchmarks that were not measured, to save time
  * @param background those of the notes that only say how the sides were measured, and ask nothing of the reader
  * @param queries the calls for each item and the lost conditions that the change has added
+ * @param hotMethods the methods of which each call is a message
  * @param shard present if the comparison is one shard of several
  */
 public record Upgrade(
@@ -24,6 +28,7 @@ public record Upgrade(
         @OmittedIfEmpty List<String> benchmarksOverBudget,
         @OmittedIfEmpty List<String> background,
         @OmittedIfEmpty List<QueryFinding> queries,
+        @OmittedIfEmpty List<HotMethod> hotMethods,
         Optional<ShardResult> shard) {
 
     public Upgrade {
@@ -33,6 +38,19 @@ public record Upgrade(
         benchmarksOverBudget = List.copyOf(benchmarksOverBudget);
         background = List.copyOf(background);
         queries = List.copyOf(queries);
+        hotMethods = List.copyOf(hotMethods);
+    }
+
+    /** A comparison or shard without hot methods. */
+    public Upgrade(
+            List<JarChange> jars,
+            List<String> notes,
+            List<ChangedMethod> changedMethods,
+            List<String> benchmarksOverBudget,
+            List<String> background,
+            List<QueryFinding> queries,
+            Optional<ShardResult> shard) {
+        this(jars, notes, changedMethods, benchmarksOverBudget, background, queries, List.of(), shard);
     }
 
     /** A comparison or shard without findings on queries. */
@@ -77,17 +95,23 @@ public record Upgrade(
 
     /** The same with other notes. */
     public Upgrade withNotes(List<String> all, List<String> inBackground) {
-        return new Upgrade(jars, all, changedMethods, benchmarksOverBudget, inBackground, queries, shard);
+        return new Upgrade(jars, all, changedMethods, benchmarksOverBudget, inBackground, queries, hotMethods, shard);
     }
 
     /** The same with other findings on the changed code. */
     public Upgrade withChanges(List<ChangedMethod> methods, List<QueryFinding> findings) {
-        return new Upgrade(jars, notes, methods, benchmarksOverBudget, background, findings, shard);
+        return new Upgrade(jars, notes, methods, benchmarksOverBudget, background, findings, hotMethods, shard);
+    }
+
+    Upgrade withHotMethods(List<HotMethod> others) {
+        return new Upgrade(jars, notes, changedMethods, benchmarksOverBudget, background, queries, others, shard);
     }
 
     /** The union of both, without duplicates. */
     Upgrade with(Upgrade other) {
         Set<List<Object>> seen = new HashSet<>();
+        Map<MethodKey, HotMethod> hot = new TreeMap<>();
+        union(hotMethods, other.hotMethods).forEach(each -> hot.merge(each.method(), each, HotMethod::plus));
         return new Upgrade(
                 union(jars, other.jars),
                 union(notes, other.notes),
@@ -97,6 +121,7 @@ public record Upgrade(
                 union(queries, other.queries).stream()
                         .filter(each -> seen.add(each.identity()))
                         .toList(),
+                List.copyOf(hot.values()),
                 Optional.empty());
     }
 

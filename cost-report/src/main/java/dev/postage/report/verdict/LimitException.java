@@ -12,6 +12,11 @@ public final class LimitException extends Exception {
         super("limit '" + text + "', character " + (position + 1) + ": " + message);
     }
 
+    /** For another option that sets limits, and cannot apply. */
+    public LimitException(String message) {
+        super(message);
+    }
+
     /** For a limit that is well-formed but cannot apply. The problem continues the sentence "limit 'TEXT' ...". */
     public LimitException(String text, String problem) {
         super("limit '" + text + "' " + problem);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Replaces the strict default limits of a row with {@linkplain SuiteLimits#failing those that fail any gate}. */
@@ -44,11 +45,11 @@ public final class WideLimits {
             "Small steps break a limit once they add up with those that were saved since the last large one.",
             it -> sinceAccepted(it.row(), it.check()).breaksDefault());
 
-    public static final Rule<RowLimit> MEMORY_FOR_SPEED = new Rule<>(
+    public static final Rule<Trade> MEMORY_FOR_SPEED = new Rule<>(
             "memory for speed",
-            "Without `--strict`, more objects and bytes are waived if the row saves an instruction"
+            "Without `--strict`, more objects and bytes are waived if the row and its main code save an instruction"
                     + " for each added byte.",
-            it -> buysSpeed(it.row(), it.check()));
+            it -> buysSpeed(it.row(), it.check(), it.mainSaving()));
 
     public static final Rule<RowLimit> FEW_BYTES = new Rule<>(
             "few processed bytes",
@@ -65,6 +66,9 @@ public final class WideLimits {
     /** One limit of a row. */
     public record RowLimit(JudgedTest row, LimitCheck check) {}
 
+    /** @param mainSaving gives the most instructions that the main code can have saved in each run of a row */
+    public record Trade(JudgedTest row, LimitCheck check, ToLongFunction<JudgedTest> mainSaving) {}
+
     private WideLimits() {}
 
     /**
@@ -73,8 +77,10 @@ public final class WideLimits {
      * @param strict the row, checked against its strict limits
      * @param metrics the metrics that were measured
      * @param format that of its baseline
+     * @param mainSaving as in {@link Trade}
      */
-    public static JudgedTest check(JudgedTest strict, List<MetricId> metrics, SuiteFormat format) {
+    public static JudgedTest check(
+            JudgedTest strict, List<MetricId> metrics, SuiteFormat format, ToLongFunction<JudgedTest> mainSaving) {
         if (strict.entry(Phase.STEADY).isEmpty()) {
             return strict;
         }
@@ -92,7 +98,9 @@ public final class WideLimits {
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0
                                 || check.limit().measure().id() instanceof Metric))
-                .map(check -> applies(MEMORY_FOR_SPEED, strict, check) ? Waiver.BUYS_SPEED.applyTo(check) : check)
+                .map(check -> MEMORY_FOR_SPEED.appliesTo(new Trade(strict, check, mainSaving))
+                        ? Waiver.BUYS_SPEED.applyTo(check)
+                        : check)
                 .map(check -> applies(FEW_BYTES, strict, check) ? Waiver.OUTWEIGHED.applyTo(check) : check)
                 .forEach(checks::add);
         return strict.with(List.copyOf(checks));
@@ -158,8 +166,8 @@ public final class WideLimits {
     }
 
     /** Waives the row's strict limits on allocation if it trades memory for speed, so that a gain gets no notice. */
-    public static JudgedTest waiveTrade(JudgedTest row) {
-        return row.waivedIf(check -> applies(MEMORY_FOR_SPEED, row, check), Waiver.BUYS_SPEED);
+    public static JudgedTest waiveTrade(JudgedTest row, ToLongFunction<JudgedTest> mainSaving) {
+        return row.waivedIf(check -> MEMORY_FOR_SPEED.appliesTo(new Trade(row, check, mainSaving)), Waiver.BUYS_SPEED);
     }
 
     /** A strict gate allows no more objects at all, but a notice about a fraction of one helps nobody. */
@@ -178,11 +186,12 @@ public final class WideLimits {
     }
 
     /** A cache or an index is no regression if it saves an instruction for each byte that it adds. */
-    private static boolean buysSpeed(JudgedTest test, LimitCheck check) {
+    private static boolean buysSpeed(JudgedTest test, LimitCheck check, ToLongFunction<JudgedTest> mainSaving) {
         MetricId metric = check.limit().measure().id();
         return check.breaksDefault()
                 && (metric == Metric.BLOCKS || metric == Metric.BYTES)
-                && -growth(test, Metric.INSTRUCTIONS) > Math.max(0, growth(test, Metric.BYTES));
+                && -growth(test, Metric.INSTRUCTIONS) > Math.max(0, growth(test, Metric.BYTES))
+                && mainSaving.applyAsLong(test) > Math.max(0, growth(test, Metric.BYTES));
     }
 
     /** A byte is weighed as one instruction, so replacing a loop with {@code indexOf} is no regression. */

@@ -91,6 +91,7 @@ final class ShardJobsTest {
                 List.of(),
                 false,
                 false,
+                List.of(),
                 CommitOptions.Subject.ALL,
                 false,
                 List.of(arguments),

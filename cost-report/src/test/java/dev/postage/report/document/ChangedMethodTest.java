@@ -25,8 +25,8 @@ final class ChangedMethodTest {
     void hasGrownOnlyIfItsRowShowsThat(String story, long instructions, long objects, long statements, boolean grown) {
         ChangedMethod.Compared cost = new ChangedMethod.Compared(
                 "tests",
-                Optional.of(new Totals(100, 10_000, 70, 1, 0)),
-                new Totals(100, instructions, objects, statements, 0),
+                Optional.of(new Totals(100, 10_000, 70, 1, 0, 0)),
+                new Totals(100, instructions, objects, statements, 0, 0),
                 false,
                 Optional.empty());
 

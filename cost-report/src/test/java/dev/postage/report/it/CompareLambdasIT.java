@@ -80,7 +80,7 @@ final class CompareLambdasIT {
         // spin(n) takes 4 n + 4 instructions
         assertThat(methods("run")).flatMap(ChangedMethod::costs).singleElement().satisfies(cost -> {
             assertThat(cost.before()).isEmpty();
-            assertThat(cost.after()).isEqualTo(new ChangedMethod.Totals(1, 85, 0, 0, 0));
+            assertThat(cost.after()).isEqualTo(new ChangedMethod.Totals(1, 85, 0, 0, 0, 0));
         });
     }
 

@@ -124,16 +124,16 @@ final class CompareMethodsIT {
         assertThat(method(name).costs())
                 .containsExactly(new ChangedMethod.Compared(
                         "tests",
-                        Optional.of(new Totals(calls, before, 0, 0, 0)),
-                        new Totals(calls, after, 0, 0, 0),
+                        Optional.of(new Totals(calls, before, 0, 0, 0, 0)),
+                        new Totals(calls, after, 0, 0, 0, 0),
                         name.equals("inner"),
                         Optional.empty()));
     }
 
     @Test
     void includesNewCalleesButNoOneTimeWork() {
-        assertThat(method("added").costs().get(0).after()).isEqualTo(new Totals(1, 11, 2, 0, 0));
-        assertThat(method("loads").costs().get(0).after()).isEqualTo(new Totals(1, 15, 2, 0, 0));
+        assertThat(method("added").costs().get(0).after()).isEqualTo(new Totals(1, 11, 2, 0, 0, 0));
+        assertThat(method("loads").costs().get(0).after()).isEqualTo(new Totals(1, 15, 2, 0, 0, 0));
     }
 
     @Test

@@ -4,6 +4,10 @@ import dev.postage.report.compare.ProjectTests;
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
+import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.cost.code.HotMark;
+import dev.postage.report.cost.code.HotMethodFinder;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SuiteLineCosts;
 import dev.postage.report.document.TestSuite;
@@ -12,6 +16,8 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceFiles;
 import dev.postage.report.measure.WasteSearch;
+import dev.postage.report.measure.suite.BuildFolders;
+import dev.postage.report.measure.suite.BuildLayout;
 import dev.postage.report.measure.suite.SuiteLineSearch;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.SourceVersion;
@@ -49,10 +55,11 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
      * Lists the most expensive lines of the main code. If the build did not finish, the report fails, but has the
      * lines so far.
      *
+     * @param hot the names of hot methods, besides the marked ones
      * @throws LaunchException if the project cannot be built, or its tests run none of its main code
      * @throws IOException if a file cannot be read or written
      */
-    public ReportDocument lines(DocumentWriter writer, List<Glob> noAdvice)
+    public ReportDocument lines(DocumentWriter writer, List<Glob> noAdvice, List<String> hot)
             throws LaunchException, IOException, InterruptedException {
         writer.requireWritable();
         ProjectTests.Counted counted = count("methods=lines");
@@ -63,7 +70,8 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
                         (type, file) -> sources.onlyText(type, file)
                                 .map(text -> SourceVersion.of(text.digest()))
                                 .orElse(SourceVersion.unknown(file + " was not found, or is in several modules.")))
-                .in(counted.suite());
+                .in(counted.suite())
+                .with(hotMethods(counted, sources, hot));
         if (lines.costliest().isEmpty()) {
             throw new LaunchException(counted.failure()
                     .orElse("the tests ran no lines of the main code that Postage can count."
@@ -80,6 +88,27 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         writer.print(report, false);
         writer.writeFiles(report);
         return report;
+    }
+
+    private List<HotMethod> hotMethods(ProjectTests.Counted counted, SourceFiles sources, List<String> names)
+            throws IOException {
+        List<HotMark> marks = HotMark.in(sources.containing(HotMark.TEXT));
+        if (marks.isEmpty() && names.isEmpty()) {
+            return List.of();
+        }
+        BuildLayout layout = new BuildLayout(counted.classFolders(), List.of(), List.of());
+        HotMethodFinder finder = new HotMethodFinder(
+                new BuildFolders(counted.root(), counted.root(), layout).classes(/* tests= */ false));
+        marks.forEach(finder::add);
+        for (String name : names) {
+            if (!finder.add(name)) {
+                throw new UsageException(finder.whyUnknown(name));
+            }
+        }
+        finder.warnings().forEach(console::note);
+        return finder.paths().stream()
+                .map(path -> HotMethod.measured(path.method(), List.of(counted.suite())))
+                .toList();
     }
 
     /**

@@ -227,6 +227,11 @@ public final class Checkout implements Builds {
         return root;
     }
 
+    /** Where the commits come from. */
+    public WorkingCopy repository() {
+        return repository;
+    }
+
     /** The listener of the progress. */
     public Steps steps() {
         return steps;

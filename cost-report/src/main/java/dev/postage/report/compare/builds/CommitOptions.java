@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param limits the limits as the user wrote them
  * @param strict whether small growth fails ordinary tests too
  * @param requireChecked whether every changed method must run in a checked test
+ * @param hot the names of hot methods, such as {@code Decoder#decode}
  * @param allBenchmarks whether benchmarks are measured without a budget
  * @param buildArguments for Maven or Gradle; they may contain secrets
  * @param included paths or globs of ignored files that both checkouts need
@@ -21,6 +22,7 @@ public record CommitOptions(
         List<String> limits,
         boolean strict,
         boolean requireChecked,
+        List<String> hot,
         Subject subject,
         boolean allBenchmarks,
         List<String> buildArguments,

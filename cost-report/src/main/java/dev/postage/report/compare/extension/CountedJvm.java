@@ -1,14 +1,17 @@
 package dev.postage.report.compare.extension;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,7 +42,8 @@ final class CountedJvm {
         this.parameters = parameters;
     }
 
-    void attachAgent() throws ReflectiveOperationException {
+    /** @param project all its modules */
+    void attachAgent(List<MavenProject> project) throws ReflectiveOperationException {
         fork();
         Path counts = Exchange.scratch(module, "counts");
         Exchange.report(module, "counts", counts);
@@ -50,12 +54,39 @@ final class CountedJvm {
             defaults.addAll(Exchange.setting("old-jacoco-options"));
         }
         String agent = Exchange.setting("agent")
-                .get(0)
-                .replace("{counts}", counts.toString().replace(",", ",,"));
+                        .get(0)
+                        .replace("{counts}", counts.toString().replace(",", ",,"))
+                + scaffolding(project);
         parameters.set("argLine", String.join(" ", defaults) + " " + parameters.get("argLine") + " \"" + agent + '"');
         if (parameters.get("runOrder").matches("(?i)random|hourly")) {
             parameters.set("runOrder", "alphabetical");
         }
+    }
+
+    /** The agent's options for the siblings that only tests depend on. A module without main code exists to test them. */
+    private String scaffolding(List<MavenProject> project) {
+        if (!hasClasses(new File(module.getBuild().getOutputDirectory()))) {
+            return "";
+        }
+        Set<String> supporting = project.stream()
+                .map(each -> each.getGroupId() + ":" + each.getArtifactId())
+                .collect(Collectors.toSet());
+        project.stream()
+                .flatMap(each -> each.getDependencies().stream())
+                .filter(dependency -> !"test".equals(dependency.getScope()))
+                .forEach(dependency -> supporting.remove(dependency.getGroupId() + ":" + dependency.getArtifactId()));
+        return module.getArtifacts().stream()
+                .filter(each -> supporting.contains(each.getGroupId() + ":" + each.getArtifactId()))
+                .filter(each -> each.getFile() != null)
+                .map(each -> ",scaffolding=" + each.getFile().getPath().replace(",", ",,"))
+                .collect(Collectors.joining());
+    }
+
+    private static boolean hasClasses(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.getName().matches("[^-]+\\.class")
+                : Arrays.stream(children).anyMatch(CountedJvm::hasClasses);
     }
 
     private void fork() throws ReflectiveOperationException {

@@ -25,7 +25,7 @@ public final class TestConfigurer implements MojoExecutionListener {
             new ModuleReporter(module).reportExecution(execution, parameters);
             if (runsTests(execution)) {
                 reportClassPath(module);
-                configureTests(module, execution, parameters);
+                configureTests(event, parameters);
             } else if (execution.getArtifactId().equals("jacoco-maven-plugin")) {
                 configureCoverage(module, execution, parameters);
             } else if (execution.getArtifactId().equals("maven-compiler-plugin") && Exchange.isSet("modules")) {
@@ -55,8 +55,10 @@ public final class TestConfigurer implements MojoExecutionListener {
         parameters.set("skip", !attaches || Exchange.isSet("agent"));
     }
 
-    private static void configureTests(MavenProject module, MojoExecution execution, Parameters parameters)
+    private static void configureTests(MojoExecutionEvent event, Parameters parameters)
             throws ReflectiveOperationException, IOException {
+        MavenProject module = event.getProject();
+        MojoExecution execution = event.getExecution();
         Path reports = Exchange.scratch(module, execution.getArtifactId() + " " + execution.getExecutionId());
 
         if (!Exchange.isSet("tests")
@@ -75,7 +77,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         Exchange.report(module, "reports", reports);
         Exchange.report(module, "testing", System.currentTimeMillis());
         if (Exchange.isSet("agent") && !execution.getGoal().equals("verify")) {
-            new CountedJvm(module, parameters).attachAgent();
+            new CountedJvm(module, parameters).attachAgent(event.getSession().getAllProjects());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.files.Sha256;
+import dev.postage.report.files.SourceSyntax;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.TempFolder;
@@ -186,6 +187,29 @@ public final class WorkingCopy {
                     .forEach(matches::add);
         }
         return matches;
+    }
+
+    /** The source files of a commit that contain a text, by their paths, without those in submodules. */
+    public Map<String, String> sourcesContaining(String commit, String text)
+            throws LaunchException, InterruptedException {
+        String found = store(repository)
+                .git()
+                .run("grep", "-IlzF", "--no-color", "--full-name", "-e", text, commit, "--")
+                .text();
+        Map<String, String> sources = new TreeMap<>();
+        for (String name : found.split("\0", 0)) {
+            if (name.startsWith(commit + ":") && SourceSyntax.isSource(name)) {
+                String path = name.substring(commit.length() + 1);
+                sources.put(path, contentOf(commit, path));
+            }
+        }
+        return sources;
+    }
+
+    /** The text of a file at a commit; empty if it has no such file. */
+    public String contentOf(String commit, String path) throws LaunchException, InterruptedException {
+        ExternalTool.Result file = store(repository).git().run("cat-file", "blob", commit + ":" + path);
+        return file.exitCode() == 0 ? file.text() : "";
     }
 
     /** Gives later checkouts the untracked files that these paths or globs match, and an untracked build wrapper. */

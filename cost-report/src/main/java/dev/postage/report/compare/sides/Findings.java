@@ -1,6 +1,7 @@
 package dev.postage.report.compare.sides;
 
 import dev.postage.report.document.Account;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.MeasuredPlaces;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
@@ -37,6 +38,7 @@ public final class Findings {
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
     private final List<QueryFinding> queries = new ArrayList<>();
+    private final List<HotMethod> hotMethods = new ArrayList<>();
     private int announced;
     private Upgrade differences = new Upgrade(List.of(), List.of());
     private UnaryOperator<ReportDocument> settlement = UnaryOperator.identity();
@@ -105,6 +107,11 @@ public final class Findings {
     /** What the tests have shown about loops and queries, to which callers add. */
     public List<QueryFinding> queries() {
         return queries;
+    }
+
+    /** What the hot methods cost, to which callers add. */
+    public List<HotMethod> hotMethods() {
+        return hotMethods;
     }
 
     /** Adds the names of benchmarks that the budget did not pay for. */
@@ -182,6 +189,7 @@ public final class Findings {
                         overBudget,
                         background,
                         queries,
+                        hotMethods,
                         Optional.empty()))));
     }
 

@@ -1,6 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.text.PlainText;
@@ -66,6 +67,9 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
                 verdict.withBackground(background.compared(verdict.cost().code(), compared)));
         noteUnsettled(answers, suspects).ifPresent(findings.notes()::add);
         noteOldVersions(old, verdicts, findings);
+        if (!comparison.hot().all().isEmpty()) {
+            new HotComparison(comparison, first, experiment).settle(old, answers.runs(), mayRun, findings);
+        }
         return new Settled(verdicts, List.of(inTests(verdicts, old), compared));
     }
 
@@ -77,10 +81,13 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         Map<String, JudgedSuite> verdicts =
                 first.stream().collect(Collectors.toMap(ModuleVerdict::module, ModuleVerdict::verdict));
         Predicate<MethodKey> unchecked = EditedTests.uncheckedIn(() -> inTests(verdicts, none), comparison.inShard());
+        Edits edits = comparison.edits();
+        Predicate<Set<MethodKey>> matters = ran -> comparison.hot().areAffectedIn(ran, edits)
+                || ran.stream().anyMatch(method -> edits.methods().containsKey(method) && unchecked.test(method));
         List<OldVersions.Request> requests = first.stream()
                 .map(module -> new OldVersions.Request(
                         module,
-                        EditedTests.toDecide(module.verdict(), module.judge().commit(), unchecked, module::changes)))
+                        EditedTests.toDecide(module.verdict(), module.judge().commit(), matters, module::changes)))
                 .filter(request -> !request.rows().isEmpty() && experiment.hasOldTests(request.module()))
                 .toList();
         return requests.isEmpty() ? none : OldVersions.of(requests, comparison, experiment);
@@ -101,6 +108,7 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
                 BackgroundSuspects.of(
                         methods, modules.stream().map(ModuleVerdict::verdict).toList(), comparison.strict()),
                 modules,
+                List.of(),
                 mayRun ? Optional.empty() : Optional.of("a test or module fails, so nothing ran again"));
     }
 

@@ -85,12 +85,14 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
      * All that is asked, with the answers so far.
      *
      * @param inBackground the modules in which the background's suspects ran
+     * @param runs those of the rounds so far
      * @param problem why the latest round that failed did so
      */
     record Questions(
             List<Question> ofRows,
             BackgroundSuspects background,
             List<ModuleVerdict> inBackground,
+            List<Experiment.Result> runs,
             Optional<String> problem) {}
 
     Questions settle(Questions asked) throws InterruptedException {
@@ -100,8 +102,12 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
                 questions = play(round, questions);
             } catch (LaunchException | IOException e) {
                 Optional<String> problem = Optional.of(e.getMessage().replace('\n', ' '));
-                questions =
-                        new Questions(questions.ofRows(), questions.background(), questions.inBackground(), problem);
+                questions = new Questions(
+                        questions.ofRows(),
+                        questions.background(),
+                        questions.inBackground(),
+                        questions.runs(),
+                        problem);
             }
         }
         return questions;
@@ -142,6 +148,7 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
                         : background.after(new BackgroundCosts(comparison.edits())
                                 .workload(inBackground, SavedMethodCosts.of(result.earlier()), result.later())),
                 questions.inBackground(),
+                Stream.concat(questions.runs().stream(), Stream.of(result)).toList(),
                 questions.problem());
     }
 

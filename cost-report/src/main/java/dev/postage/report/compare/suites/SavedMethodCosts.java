@@ -16,6 +16,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.cause.BaseCommit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +40,11 @@ import java.util.stream.Stream;
  */
 public record SavedMethodCosts(
         List<MethodKey> methods, Map<String, Map<String, String>> rows, Map<String, String> background) {
-    private static final List<String> EVENTS = Stream.concat(
-                    Stream.of(InclusiveCost.ARRAY_BYTES, InclusiveCost.DEFERRED, InclusiveCost.MOCK_CALLS, "sql.rows"),
-                    MethodCost.JUDGED_EVENTS.stream())
+    private static final List<String> EVENTS = Stream.of(
+                    List.of(InclusiveCost.ARRAY_BYTES, InclusiveCost.MOCK_CALLS, "sql.rows"),
+                    MethodCost.JUDGED_EVENTS,
+                    MethodCost.BETWEEN_COMMITS)
+            .flatMap(List::stream)
             .toList();
 
     /** An entry starts with the method's index, its instructions, its objects, its entries and its own instructions. */
@@ -97,7 +101,7 @@ public record SavedMethodCosts(
     }
 
     /** The cost of a library's own code, in the form of a method's. */
-    private static Stream<InclusiveCost> libraries(TestCost row) {
+    static Stream<InclusiveCost> libraries(TestCost row) {
         return row.details().stream()
                 .flatMap(details -> details.uses().stream())
                 .filter(use -> use.code().name().equals(MethodCode.LIBRARY))
@@ -130,10 +134,29 @@ public record SavedMethodCosts(
 
     /** The rows of a module, as {@link BaseCommit#rows} has them. */
     Map<String, LongFunction<Map<MethodKey, Counts>>> rowsOf(Map<String, String> module, Edits edits) {
-        Map<MethodKey, MethodKey> successors = edits.successors(Set.copyOf(methods));
+        Map<MethodKey, MethodKey> successors = edits.currentKeys(Set.copyOf(methods));
         Map<String, LongFunction<Map<MethodKey, Counts>>> costs = new HashMap<>();
         module.forEach((row, text) -> costs.put(row, runs -> costsIn(text, runs, successors)));
         return costs;
+    }
+
+    /** The same for the other threads of a module. */
+    Map<MethodKey, Counts> backgroundOf(String module, Edits edits) {
+        return costsIn(background.getOrDefault(module, "1"), 1, edits.currentKeys(Set.copyOf(methods)));
+    }
+
+    /** Today's keys of the methods of each row and each background that has run one of these. */
+    List<Set<MethodKey>> methodsByRow(Edits edits, Set<MethodKey> wanted) {
+        Map<MethodKey, MethodKey> keys = edits.currentKeys(Set.copyOf(methods));
+        return Stream.concat(
+                        rows.values().stream().flatMap(module -> module.values().stream()),
+                        background.values().stream())
+                .map(text -> Stream.of(text.split(" ", 0))
+                        .skip(1)
+                        .map(entry -> keys.get(methodOf(entry)))
+                        .collect(Collectors.toSet()))
+                .filter(ran -> !Collections.disjoint(ran, wanted))
+                .toList();
     }
 
     private Map<MethodKey, Counts> costsIn(String row, long runs, Map<MethodKey, MethodKey> successors) {
@@ -150,7 +173,7 @@ public record SavedMethodCosts(
                     cost.total().filter(BaseCommit.OWN_INSTRUCTIONS::equals).extra());
             costs.merge(
                     successors.getOrDefault(method, method),
-                    cost.basis().plus(own).map(total -> Math.round(factor * total)),
+                    cost.betweenCommits().plus(own).map(total -> Math.round(factor * total)),
                     Counts::plus);
         }
         return costs;

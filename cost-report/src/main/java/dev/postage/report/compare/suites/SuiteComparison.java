@@ -41,6 +41,7 @@ public record SuiteComparison(
         CountedSuites now,
         MovedTests moved,
         Edits edits,
+        HotPaths hot,
         Set<String> unchangedFiles,
         List<String> limits,
         boolean strict,

@@ -2,9 +2,17 @@ package dev.postage.report.cost.code;
 
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -25,6 +33,32 @@ public record EditedMethod(
         Set<String> kept,
         List<MethodNode> code,
         boolean onlyInserts) {
+    /** Its first changed line with an instruction that allocates. */
+    public Optional<Integer> allocatingLine() {
+        return changedLineWith(each -> each instanceof InvokeDynamicInsnNode
+                || Set.of(Opcodes.NEW, Opcodes.NEWARRAY, Opcodes.ANEWARRAY, Opcodes.MULTIANEWARRAY)
+                        .contains(each.getOpcode()));
+    }
+
+    /** Its first changed line with a condition or a loop. */
+    public Optional<Integer> branchingLine() {
+        return changedLineWith(each -> each instanceof JumpInsnNode);
+    }
+
+    /** Its first changed line that enters a monitor. */
+    public Optional<Integer> lockingLine() {
+        return changedLineWith(each -> each.getOpcode() == Opcodes.MONITORENTER);
+    }
+
+    private Optional<Integer> changedLineWith(Predicate<AbstractInsnNode> wanted) {
+        return code.stream()
+                .flatMap(method -> Stream.of(method.instructions.toArray()))
+                .filter(wanted)
+                .map(each -> ValueFlow.siteOf(each).line())
+                .filter(changedLines::contains)
+                .min(Comparator.naturalOrder());
+    }
+
     /** Whether a line of a class is one of its changed lines. */
     public boolean hasChanged(String className, int line) {
         return changedLines.contains(line) && SourceNames.stable(className).equals(key.className());

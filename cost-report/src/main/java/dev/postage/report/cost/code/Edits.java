@@ -84,6 +84,13 @@ public final class Edits {
         return successors;
     }
 
+    /** Today's key for each stable key of the earlier side, whether or not the method was edited. */
+    public Map<MethodKey, MethodKey> currentKeys(Collection<MethodKey> earlier) {
+        Map<MethodKey, MethodKey> keys = successors(earlier);
+        earlier.forEach(old -> keys.computeIfAbsent(old, renames::of));
+        return keys;
+    }
+
     /**
      * What a method whose name is gone has become, if it was edited too: the only new method with its descriptor and
      * its name, or else with its descriptor and its class.

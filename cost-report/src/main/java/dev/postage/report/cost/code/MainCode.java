@@ -4,12 +4,14 @@ import dev.postage.agent.library.InlinedLines;
 import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -20,6 +22,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -47,6 +50,29 @@ public final class MainCode {
         /** The same for a method, its overloads and their lambdas, at every commit. */
         String family() {
             return SourceNames.stable(type.name) + "#" + owner;
+        }
+
+        /** Its stable key. */
+        MethodKey key() {
+            return SourceNames.stable(new MethodKey(type.name.replace('/', '.'), node.name, node.desc));
+        }
+
+        boolean isAbstract() {
+            return (node.access & Opcodes.ACC_ABSTRACT) != 0;
+        }
+
+        /** Its lowest line with code that is not above this one. */
+        OptionalInt firstLineFrom(int line) {
+            return Stream.of(node.instructions.toArray())
+                    .filter(LineNumberNode.class::isInstance)
+                    .mapToInt(start -> ((LineNumberNode) start).line)
+                    .filter(number -> number >= line)
+                    .min();
+        }
+
+        /** What it calls, or makes a function of. */
+        Stream<Target> targets() {
+            return Stream.of(node.instructions.toArray()).flatMap(each -> Target.of(each).stream());
         }
 
         /** Where it creates a lambda or method reference with the name of this {@code Class#method}. */
@@ -144,11 +170,25 @@ public final class MainCode {
                 .filter(method -> method.family().equals(family));
     }
 
-    /** The methods with code that a call can reach. */
+    /**
+     * The methods that a method may call, also through the interface of a library. An anonymous class that it creates
+     * is taken to run.
+     */
+    Stream<Method> calleesOf(Method method) {
+        return method.targets()
+                .distinct()
+                .filter(target -> !target.owner.equals("java/lang/Object"))
+                .flatMap(target -> target.name.equals("<init>") && SourceNames.isAnonymous(target.owner)
+                        ? methodsOf(target.owner).stream()
+                        : declarations(target).stream());
+    }
+
+    /** The methods with code that a call of the project's own method can reach. */
     List<Method> implementations(Target target) {
-        if (!has(target.owner)) {
-            return List.of();
-        }
+        return has(target.owner) ? declarations(target) : List.of();
+    }
+
+    private List<Method> declarations(Target target) {
         List<String> below = subtypes.computeIfAbsent(
                 target.owner,
                 owner -> classes.keySet().stream()

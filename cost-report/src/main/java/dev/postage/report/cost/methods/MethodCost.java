@@ -36,6 +36,10 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
                     OPERATIONS.stream(), Stream.of(InclusiveCost.INCIDENTAL, InclusiveCost.TURNS))
             .toList();
 
+    /** The events that a saved baseline lacks. */
+    public static final List<String> BETWEEN_COMMITS =
+            List.of(InclusiveCost.DEFERRED, InclusiveCost.LOCKS, InclusiveCost.SHARED_LOCKS);
+
     /** A header and one field, on a 64-bit JVM. */
     public static final long SMALLEST_OBJECT_BYTES = 16;
 
@@ -86,6 +90,12 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
         long bytes = SMALLEST_OBJECT_BYTES * total.blocks() + total.extra(InclusiveCost.ARRAY_BYTES);
         return total.filter(label -> label.equals(ENTRIES) || JUDGED_EVENTS.contains(label))
                 .plus(new Counts(0, 0, bytes));
+    }
+
+    /** Its {@link #basis}, with the further events that only a comparison of two commits has on both sides. */
+    public Counts betweenCommits() {
+        return basis().plus(new Counts(
+                0, 0, 0, total.filter(BETWEEN_COMMITS::contains).extra()));
     }
 
     /** Adds up the records of one method or call. A large suite has millions, so they are not converted one by one. */

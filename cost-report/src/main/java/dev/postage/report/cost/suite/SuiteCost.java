@@ -106,8 +106,19 @@ public record SuiteCost(
     public static Map<MethodKey, Counts> methodWork(List<TestCost> rows) {
         Map<MethodKey, Counts> totals = methodTotals(rows);
         Map<MethodKey, Counts> costs = methodCosts(rows);
+        // a module that only supports these tests is not measured in them
+        rows.stream()
+                .flatMap(row -> row.details().stream())
+                .flatMap(details -> details.uses().stream())
+                .filter(use -> use.scaffolding() && !totals.containsKey(SourceNames.stable(use.code())))
+                .forEach(use -> costs.computeIfPresent(use.code(), (key, cost) -> remainder(cost, use.cost())));
         costs.replaceAll((method, own) -> totals.getOrDefault(SourceNames.stable(method), own));
         return costs;
+    }
+
+    /** Null if nothing remains. */
+    private static Counts remainder(Counts all, Counts part) {
+        return all.instructions() > part.instructions() ? all.minus(part) : null;
     }
 
     /** Whether any row is a test. */

@@ -5,11 +5,13 @@ import dev.postage.report.cost.size.Curve;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.Finding.Place;
+import dev.postage.report.document.section.comparison.HotSections;
 import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.section.size.SizeDiagnosis;
 import dev.postage.report.document.text.CauseFormatter;
@@ -33,6 +35,7 @@ final class Findings {
     static List<Finding> of(ReportDocument report) {
         Map<Place, Finding> byPlace = new LinkedHashMap<>();
         Stream.of(
+                        HotMethod.in(report).stream().flatMap(Findings::of),
                         QueryFinding.in(report).stream().flatMap(Findings::of),
                         report.measured().stream()
                                 .filter(measured -> Account.of(measured) != Account.Result.ACCEPTED)
@@ -45,6 +48,23 @@ final class Findings {
                 .sorted(Comparator.comparing(finding -> finding.level() == Finding.Level.NOTICE))
                 .forEach(finding -> byPlace.merge(finding.place(), finding, Finding::plus));
         return List.copyOf(byPlace.values());
+    }
+
+    private static Stream<Finding> of(HotMethod method) {
+        return HotSections.causes(method).stream().flatMap(cost -> {
+            ChangedCode code = cost.cause().orElseThrow().code();
+            return code.file().stream()
+                    .map(file -> new Finding(
+                            new Place(
+                                    code.className(),
+                                    code.method().orElse(""),
+                                    file,
+                                    code.line().orElse(1)),
+                            cost.cause().orElseThrow().action(),
+                            List.of(method.name()),
+                            HotSections.sentences(method, cost),
+                            Finding.Level.CULPRIT));
+        });
     }
 
     private static Stream<Finding> of(QueryFinding query) {

@@ -1,12 +1,14 @@
 package dev.postage.report.document.format;
 
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
 import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.section.comparison.HotSections;
 import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.text.ChangedMethodWords;
 import dev.postage.report.document.text.PlainText;
@@ -51,6 +53,10 @@ public final class JUnitXml {
         List<TestCase> cases = Stream.of(
                         report.scenarios().stream().map(entry -> testCase(entry, report.fingerprint())),
                         report.suites().stream().map(suite -> testCase(suite, report)),
+                        HotMethod.in(report).stream()
+                                .filter(HotMethod::fails)
+                                .map(method ->
+                                        new TestCase(method.name(), Outcome.FAILURE, HotSections.summary(method), "")),
                         QueryFinding.in(report).stream()
                                 .filter(QueryFinding::fails)
                                 .map(query -> new TestCase(

@@ -1,5 +1,6 @@
 package dev.postage.report.document.format;
 
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Content;
@@ -141,8 +142,10 @@ public final class TerminalReport {
                 ReportSections.comparesCommits(report) && report.measured().isEmpty();
         if ((failures > 0 || onlyTests || (report.hasOnlySuites() && ReportSections.hasNotices(report)))
                 && report.timings().isEmpty()) {
-            boolean withQuery = failures > 1 && QueryFinding.in(report).stream().anyMatch(QueryFinding::fails);
-            return Screen.fit(!onlyTests ? parts : withQuery ? 2 : 1, body, ending);
+            boolean twoKinds = failures > 1
+                    && (QueryFinding.in(report).stream().anyMatch(QueryFinding::fails)
+                            || HotMethod.in(report).stream().anyMatch(HotMethod::fails));
+            return Screen.fit(!onlyTests ? parts : twoKinds ? 2 : 1, body, ending);
         }
         List<Section> withoutLines = decisions.subList(verbosity.lines() > 0 ? 1 : 0, decisions.size());
         return whole.apply(Screen.LARGEST, withoutLines).lines().count() <= Screen.MOST_LINES

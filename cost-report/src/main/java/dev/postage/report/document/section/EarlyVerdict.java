@@ -1,9 +1,11 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.section.comparison.HotSections;
 import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.ChangedMethodWords;
@@ -39,7 +41,9 @@ public final class EarlyVerdict {
         Stream<String> queries = QueryFinding.in(report).stream()
                 .filter(QueryFinding::fails)
                 .map(query -> QuerySections.sentences(query.waste()).get(0));
-        return Stream.of(queries, causes, methods, scenarios, failed)
+        Stream<String> hot =
+                HotMethod.in(report).stream().filter(HotMethod::fails).map(HotSections::summary);
+        return Stream.of(hot, queries, causes, methods, scenarios, failed)
                 .flatMap(sentences -> sentences)
                 .toList();
     }

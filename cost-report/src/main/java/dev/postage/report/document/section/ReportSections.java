@@ -2,6 +2,7 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
@@ -14,6 +15,7 @@ import dev.postage.report.document.section.comparison.AcceptSections;
 import dev.postage.report.document.section.comparison.ChangeSections;
 import dev.postage.report.document.section.comparison.ChangedMethodSections;
 import dev.postage.report.document.section.comparison.ComparisonSection;
+import dev.postage.report.document.section.comparison.HotSections;
 import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.section.comparison.UpgradeSections;
 import dev.postage.report.document.section.diagnosis.FailureSection;
@@ -77,14 +79,15 @@ public final class ReportSections {
             boolean withRest) {
         ReportDocument report = new Account(labelled).withoutLoneLabel();
         List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report, failures(report) == 0)));
+        sections.addAll(HotSections.of(report));
         sections.addAll(QuerySections.of(report));
         sections.addAll(new ChangedMethodSections(report).sections());
         sections.addAll(notices(report, verbosity));
         sections.addAll(lines);
         List<TestedLineSections> tested = TestedLineSections.of(report);
         boolean all = withRest || verbosity.verbose();
-        tested.forEach(suite ->
-                sections.addAll(List.of(suite.loops(all), suite.lines(all, withRest), suite.repeatedStatements(all))));
+        tested.forEach(suite -> sections.addAll(List.of(
+                suite.hotMethods(), suite.loops(all), suite.lines(all, withRest), suite.repeatedStatements(all))));
         sections.add(Notes.warnings(report)
                 .items(Tone.WARNING, UntestedJdk.notes(report))
                 .toUntitledSection("Notes", Prominence.FINDING));
@@ -176,6 +179,7 @@ public final class ReportSections {
                         .filter(measured -> measured.verdict().exitCode() != ExitCode.WITHIN_LIMITS)
                         .count()
                 + SuiteFailures.count(report)
+                + HotMethod.in(report).stream().filter(HotMethod::fails).count()
                 + QueryFinding.in(report).stream().filter(QueryFinding::fails).count()
                 + ChangedMethod.in(report).stream().filter(ChangedMethod::fails).count();
     }
@@ -195,6 +199,7 @@ public final class ReportSections {
                 && report.exitCode() == 0
                 && !hasNotices(report)
                 && QueryFinding.in(report).isEmpty()
+                && HotMethod.in(report).stream().noneMatch(HotMethod::isReached)
                 && account.acceptances().isEmpty()
                 && account.largeGrowth().findAny().isEmpty()
                 && report.measured().stream().noneMatch(row -> Account.of(row) == Account.Result.NOTICE)

@@ -3,12 +3,14 @@ package dev.postage.report.document.section;
 import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.comparison.HotSections;
 import dev.postage.report.document.section.suite.SuiteSummary;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
@@ -42,18 +44,30 @@ final class ReportSummary {
                                 : accepted(report) > 0
                                         ? "Higher costs were accepted"
                                         : anyDoubled(report)
-                                                ? "A changed method costs at least twice as much"
+                                                ? doubling(report)
                                                 : anyReadsMore(report)
                                                         ? "A query reads more rows"
                                                         : "All limits are met";
-            case LIMIT_BREACHED ->
-                QueryFinding.in(report).stream().anyMatch(QueryFinding::fails)
-                        ? "A read grows with the data"
-                        : report.suites().isEmpty() ? "A message costs more than its limit" : "A limit is broken";
+            case LIMIT_BREACHED -> breach(report);
             case NOT_COMPARABLE -> "Some costs could not be checked";
             case IMPROVED -> "Messages cost less than before";
             default -> "Not everything could be measured";
         };
+    }
+
+    private static String breach(ReportDocument report) {
+        if (QueryFinding.in(report).stream().anyMatch(QueryFinding::fails)) {
+            return "A read grows with the data";
+        }
+        return report.suites().isEmpty() || HotMethod.in(report).stream().anyMatch(HotMethod::fails)
+                ? "A message costs more than its limit"
+                : "A limit is broken";
+    }
+
+    private static String doubling(ReportDocument report) {
+        return ChangedMethod.in(report).stream().anyMatch(ChangedMethod::takesNewLock)
+                ? "A changed method takes a new lock"
+                : "A changed method costs at least twice as much";
     }
 
     static Tone tone(ReportDocument report) {
@@ -100,6 +114,9 @@ final class ReportSummary {
 
     private static boolean anyUnchecked(ReportDocument report) {
         return UncheckedLimits.any(report)
+                || HotMethod.in(report).stream()
+                        .flatMap(method -> method.costs().stream())
+                        .anyMatch(HotMethod.Cost::varies)
                 || !new Account(report).uncheckedModules().isEmpty()
                 || !new Account(report).missingTests().isEmpty()
                 || !new Account(report).unmeasuredMethods().isEmpty()
@@ -148,6 +165,7 @@ final class ReportSummary {
         if (!account.benchmarksOverBudget().isEmpty()) {
             parts.add(PlainText.counted(account.benchmarksOverBudget().size(), "benchmark") + " not checked");
         }
+        HotSections.counts(report).ifPresent(parts::add);
         int changed = account.changedMethods().size();
         if (changed > 0) {
             parts.add(PlainText.counted(changed, "changed method") + ": " + methodCounts(account, changed, inShard));

@@ -80,6 +80,10 @@ public record ChangedMethodWords(ChangedMethod method) {
 
     /** What follows its name if it has doubled, starting with a space. */
     public Optional<String> doubling() {
+        if (method.takesNewLock()) {
+            return Optional.of(
+                    " now takes a shared lock on each call, so threads that call it may wait for each other.");
+        }
         return method.doubled()
                 .flatMap(metric -> method.costs().stream()
                         .findFirst()

@@ -1,5 +1,6 @@
 package dev.postage.report.launch.classpath;
 
+import dev.postage.report.files.SourceSyntax;
 import dev.postage.report.files.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,22 +13,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the source file of a class in a repository, which is searched once, on first use. Not thread-safe. */
 public final class SourceFiles {
     /** Where GitHub and GitLab check out, which matters only if the job has no {@code .git}. */
     private static final List<String> CHECKOUT_VARIABLES = List.of("GITHUB_WORKSPACE", "CI_PROJECT_DIR");
-
-    /** Kotlin may quote a part in backticks, and Scala may declare a package in several steps. */
-    private static final Pattern PACKAGE =
-            Pattern.compile("(?<![\\w.`$])package\\s+(?!object\\b)([\\p{L}\\p{N}_$.`]+)");
-
-    private static final Pattern COMMENT_OR_TEXT = Pattern.compile("//[^\\r\\n]*+|(?s:/\\*.*?\\*/|\"\"\".*?\"\"\")"
-            + "|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+'");
 
     /** The folder of a multi-release jar's sources for one release, such as {@code java11} or {@code versions/11}. */
     private static final Pattern RELEASE_FOLDER =
@@ -108,6 +102,19 @@ public final class SourceFiles {
                         == release);
     }
 
+    /** The source files that contain a text, by their paths from the root. */
+    public Map<String, String> containing(String text) {
+        Map<String, String> found = new TreeMap<>();
+        index();
+        byName.values().stream()
+                .flatMap(List::stream)
+                .filter(file -> SourceSyntax.isSource(Folders.name(file)))
+                .flatMap(file -> read(file).stream())
+                .filter(source -> source.lines().stream().anyMatch(line -> line.contains(text)))
+                .forEach(source -> found.put(source.path(), String.join("\n", source.lines())));
+        return found;
+    }
+
     /** All readable files with this name, in any folder. */
     public List<SourceText> texts(String fileName) {
         return named(fileName).flatMap(file -> read(file).stream()).toList();
@@ -134,13 +141,17 @@ public final class SourceFiles {
     }
 
     private Stream<Path> named(String fileName) {
+        index();
+        return byName.getOrDefault(fileName.substring(fileName.lastIndexOf('/') + 1), List.of()).stream();
+    }
+
+    private void index() {
         if (byName.isEmpty()) {
             Deque<Path> open = new ArrayDeque<>(List.of(root));
             for (int folders = 0; folders < maxFolders && !open.isEmpty(); folders++) {
                 index(open.remove(), open);
             }
         }
-        return byName.getOrDefault(fileName.substring(fileName.lastIndexOf('/') + 1), List.of()).stream();
     }
 
     private Optional<Path> above(Predicate<Path> wanted) {
@@ -170,12 +181,7 @@ public final class SourceFiles {
     private String declaredPackage(Path file) {
         String text =
                 read(file).map(source -> String.join("\n", source.lines())).orElse("");
-        Stream<String> parts = PACKAGE.matcher(COMMENT_OR_TEXT.matcher(text).replaceAll(" "))
-                .results()
-                .map(found -> found.group(1).replace("`", ""));
-        return Folders.name(file).endsWith(".scala")
-                ? parts.collect(Collectors.joining("."))
-                : parts.findFirst().orElse("");
+        return SourceSyntax.packageOf(Folders.name(file), text);
     }
 
     private static List<Path> preferring(List<Path> files, Predicate<Path> better) {

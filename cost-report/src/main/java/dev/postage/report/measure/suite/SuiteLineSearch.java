@@ -87,7 +87,8 @@ public record SuiteLineSearch(
                 shown,
                 Stream.concat(loops(suite), repeats.notingOverlap(advice).stream())
                         .toList(),
-                methods);
+                methods,
+                List.of());
     }
 
     /** The calls for each item, the reads first. Each loop is listed once. */

@@ -29,8 +29,7 @@ public final class BackgroundRule {
             "A doubled method on background threads fails if that repeats over at least " + MIN_CALLS
                     + " calls, and adds a query, " + MIN_ADDED + " instructions for each call, or " + MIN_ADDED_IN_ALL
                     + " in all (" + MIN_ADDED_IN_LOOP + " in a polling loop).",
-            it -> Math.min(it.before().calls(), it.after().calls()) >= MIN_CALLS
-                    && (it.strict() || !(it.metric() instanceof Metric) || isLarge(it.before(), it.after())));
+            it -> Math.min(it.before().calls(), it.after().calls()) >= MIN_CALLS && (it.strict() || isCostly(it)));
 
     /** A method that has doubled in a metric. */
     public record Doubled(MethodCost before, MethodCost after, MetricId metric, boolean strict) {}
@@ -49,6 +48,12 @@ public final class BackgroundRule {
                         .map(metric -> new Doubled(work.before(method), work.after(method), metric, strict))
                         .anyMatch(RULE::appliesTo))
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean isCostly(Doubled growth) {
+        return growth.metric() instanceof Metric
+                ? isLarge(growth.before(), growth.after())
+                : !growth.metric().equals(DoublingRule.SHARED_LOCKS);
     }
 
     private static boolean isLarge(MethodCost before, MethodCost after) {

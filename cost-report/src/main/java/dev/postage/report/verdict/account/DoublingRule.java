@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
@@ -15,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the changed methods that cost twice as much as before, however little their tests or messages grew. Not thread-safe. */
+/**
+ * Finds the changed methods that cost twice as much as before or take a new lock, however little their tests or
+ * messages grew. Not thread-safe.
+ */
 public final class DoublingRule {
     /** What a call must add. One more check doubles a getter, but a loop with a call in it passes this floor. */
     public static final long MIN_INSTRUCTIONS = 50;
@@ -35,12 +39,33 @@ public final class DoublingRule {
             it -> !it.rule().tookOverWork(it.method(), it.metric())
                     && !it.rule().isDueToCallee(it.method(), it.metric()));
 
+    public static final Rule<Locking> NEW_LOCK = new Rule<>(
+            "new lock",
+            "A changed method gets a notice, and fails with `--strict`, if at least every other call takes one more"
+                    + " shared lock.",
+            it -> it.addsFor(InclusiveCost.SHARED_LOCKS) && it.addsFor(InclusiveCost.LOCKS));
+
+    /** The costs of a method on both sides. Which call finds a lock shared depends on the order of tests. */
+    public record Locking(MethodCost before, MethodCost after) {
+        private boolean addsFor(String event) {
+            return before.calls() > 0
+                    && after.calls() > 0
+                    && Shares.accountsFor(
+                            (double) after.total().extra(event) / after.calls()
+                                    - (double) before.total().extra(event) / before.calls(),
+                            1);
+        }
+    }
+
     /** A method whose cost has doubled in a metric, which another changed method may explain. */
     public record Growth(DoublingRule rule, MethodKey method, MetricId metric) {}
 
     private static final MetricId SQL = MetricId.parse("sql.statements").orElseThrow();
 
     private static final MetricId ROWS = MetricId.parse("sql.rows").orElseThrow();
+
+    public static final MetricId SHARED_LOCKS =
+            MetricId.parse(InclusiveCost.SHARED_LOCKS).orElseThrow();
 
     private final MethodWorkload work;
 
@@ -92,7 +117,9 @@ public final class DoublingRule {
                 .or(() -> doubles(method, Metric.INSTRUCTIONS, MIN_INSTRUCTIONS))
                 // objects that save instructions are a trade, such as an index
                 .or(() -> doubles(method, Metric.BLOCKS, MIN_OBJECTS)
-                        .filter(any -> work.growth(method).instructions() > 0));
+                        .filter(any -> work.growth(method).instructions() > 0))
+                .or(() -> Optional.of(SHARED_LOCKS)
+                        .filter(any -> NEW_LOCK.appliesTo(new Locking(work.before(method), work.after(method)))));
     }
 
     /** The total decides, unless the method is merely called more often. On other threads, a call must double too. */

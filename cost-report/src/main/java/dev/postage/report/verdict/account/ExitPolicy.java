@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param otherLibraries whether the two sides differ in a library
  * @param checkedNothing whether a check was asked for, and no row has a result
  * @param uncheckedMethods the changed methods that were not checked
+ * @param uncheckedHotMethod whether a hot method may call changed code, and was not checked
  */
 public record ExitPolicy(
         boolean allChanges,
@@ -24,7 +25,8 @@ public record ExitPolicy(
         List<MissingTests> missingTests,
         boolean otherLibraries,
         boolean checkedNothing,
-        Set<MethodKey> uncheckedMethods) {
+        Set<MethodKey> uncheckedMethods,
+        boolean uncheckedHotMethod) {
     static final Rule<ExitPolicy> MISSING_TESTS = new Rule<>(
             "missing tests",
             "A passing test has no counts, and a library or code that it may have run has changed, unless it was left"
@@ -43,6 +45,11 @@ public record ExitPolicy(
                     "You passed `--require-checked`, and a changed method was not checked.",
                     it -> it.allChanges && !it.uncheckedMethods.isEmpty()),
             new Rule<>(
+                    "unchecked hot method",
+                    "A hot method may call changed code, and no test checked it, or none of those in which it ran that"
+                            + " code at the base.",
+                    ExitPolicy::uncheckedHotMethod),
+            new Rule<>(
                     "missing module",
                     "A module could not be built or tested, and a library has changed or a changed"
                             + " method was not checked.",
@@ -51,7 +58,7 @@ public record ExitPolicy(
 
     /** Whether a changed method that was not checked keeps the report from passing. */
     public boolean requiresAllChanges() {
-        return allChanges || lacksModules || MISSING_TESTS.appliesTo(this);
+        return allChanges || lacksModules || uncheckedHotMethod || MISSING_TESTS.appliesTo(this);
     }
 
     /** The exit code that replaces a pass if too little was checked; empty if the outcome stands. */

@@ -172,7 +172,7 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
                         .map(LimitCheck::waiver)
                         .anyMatch(it -> it.isPresent() && conclusive.stream().noneMatch(kind -> kind.explains(it)))
                 && (strict
-                        || !WideLimits.check(row, judged.cost().metrics(), saved.format())
+                        || !WideLimits.check(row, judged.cost().metrics(), saved.format(), base::mainSaving)
                                 .grown()
                                 .isEmpty());
     }

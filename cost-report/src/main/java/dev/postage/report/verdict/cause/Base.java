@@ -2,6 +2,7 @@ package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,11 @@ public sealed interface Base permits Base.Saved, BaseCommit {
 
     default Set<String> sameSource() {
         return Set.of();
+    }
+
+    /** The most instructions that the main code can have saved in each run of a row. A baseline cannot tell. */
+    default long mainSaving(JudgedTest row) {
+        return Long.MAX_VALUE;
     }
 
     /** A baseline that the user has saved. It cannot run again, and has only one total for each method. */

@@ -1,9 +1,12 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +38,26 @@ public record BaseCommit(
     @Override
     public List<GrowthRule> rules() {
         return GrowthRule.BETWEEN_COMMITS;
+    }
+
+    /** It can be too high, because a method and its callee both show one saving. */
+    @Override
+    public long mainSaving(JudgedTest row) {
+        TestCost cost = row.cost();
+        Map<MethodKey, MethodCost> now = cost.costsOf(any -> true);
+        return costsIn(cost)
+                .filter(any -> !now.isEmpty())
+                .map(before -> before.keySet().stream()
+                                .filter(method -> !method.name().equals(MethodCode.LIBRARY))
+                                .mapToLong(method -> Math.max(
+                                        0,
+                                        before.get(method).instructions()
+                                                - now.getOrDefault(method, MethodCost.NONE)
+                                                        .total()
+                                                        .instructions()))
+                                .sum()
+                        / cost.allRuns().runs())
+                .orElse(Long.MAX_VALUE);
     }
 
     /** The name of a row in {@link #rows}. */

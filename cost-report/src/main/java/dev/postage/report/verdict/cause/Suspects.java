@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Ranks the changes that may be to blame for growth outside the changed code. */
-record Suspects(SuiteChanges changes) {
+public record Suspects(SuiteChanges changes) {
     /**
      * The changes that can have made unchanged code more expensive in a row, the likeliest first.
      *
      * @param remote whether to include those that act through static fields, and, if there is no other suspect,
      *     those that have no visible link to the row
      */
-    List<CodeChange> of(OwnGrowth row, boolean remote) {
+    public List<CodeChange> of(OwnGrowth row, boolean remote) {
         List<CodeChange> ran = changes.ranBy(row);
         Stream<CodeChange> unlinked = Stream.of(
                         changes.reach().indirect().stream().filter(change -> change.kind() != CodeChange.Kind.REMOVED),

@@ -30,13 +30,13 @@ public final class EditedTests {
     private EditedTests() {}
 
     /**
-     * The rows that have grown by enough to fail, and those whose edit leaves a changed method unchecked.
+     * The rows that have grown by enough to fail, and those whose edit leaves a changed or a hot method unchecked.
      *
-     * @param unchecked tells which changed methods other tests do not check
+     * @param matters tells, from the methods that a row ran at the base, whether other tests cannot replace it
      * @param changes only asked for if a row may matter
      */
     public static List<JudgedTest> toDecide(
-            JudgedSuite today, BaseCommit base, Predicate<MethodKey> unchecked, Supplier<SuiteChanges> changes) {
+            JudgedSuite today, BaseCommit base, Predicate<Set<MethodKey>> matters, Supplier<SuiteChanges> changes) {
         List<JudgedTest> others = today.tests().stream()
                 .filter(row -> row.runsBefore() > 0
                         && (row.edited()
@@ -45,8 +45,7 @@ public final class EditedTests {
                         && row.grown().isEmpty()
                         && !row.cost().isFailing()
                         && !base.unfinished().test(row.cost().method()))
-                .filter(row -> base.methodsIn(row.cost()).stream()
-                        .anyMatch(method -> base.edits().containsKey(method) && unchecked.test(method)))
+                .filter(row -> matters.test(base.methodsIn(row.cost())))
                 .toList();
         return Stream.concat(
                         today.tests().stream().filter(row -> row.editedGrowth().isPresent()),

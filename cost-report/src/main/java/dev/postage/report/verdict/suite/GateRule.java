@@ -61,7 +61,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
             return small;
         }
         JudgedSuite widened =
-                marked.map(row -> WideLimits.check(row, checked.cost().metrics(), baseline.format()));
+                marked.map(row -> WideLimits.check(row, checked.cost().metrics(), baseline.format(), base::mainSaving));
         JudgedSuite large = rules.explain(widened.map(rerun::clear), GrowthSize.LARGE);
         return strict ? failOnBoth(large, small) : failOnLarge(large, small);
     }
@@ -80,7 +80,8 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
         return Stream.concat(Stream.of(mean), otherRuns ? singleRuns(mean) : Stream.empty())
                 .map(part -> part.checked(limits))
                 .filter(JudgedTest::comparesOwnCost)
-                .flatMap(part -> Stream.of(WideLimits.check(part, suite.metrics(), baseline.format()), part)
+                .flatMap(part -> Stream.of(
+                                WideLimits.check(part, suite.metrics(), baseline.format(), base::mainSaving), part)
                         .limit(strict ? 2 : 1))
                 .map(part -> new OwnGrowth(
                         part,
@@ -103,7 +104,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
 
     private JudgedTest withoutTrifles(JudgedTest row) {
         JudgedTest notable = WideLimits.withoutTrifles(row);
-        return baseline.format().judgedByMethods() ? WideLimits.waiveTrade(notable) : notable;
+        return baseline.format().judgedByMethods() ? WideLimits.waiveTrade(notable, base::mainSaving) : notable;
     }
 
     /** The default gate: large growth fails, and small growth in any other row is a notice. */

@@ -12,6 +12,7 @@ import dev.postage.report.verdict.account.ShardPolicy;
 import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.GrowthRule;
 import dev.postage.report.verdict.cause.Rerun;
+import dev.postage.report.verdict.hot.HotRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,8 +27,12 @@ public final class SuiteRules {
                     QueryRules.READ_FOR_EACH_ITEM,
                     QueryRules.LOST_CONDITION,
                     DoublingRule.RULE,
+                    DoublingRule.NEW_LOCK,
                     BackgroundRule.RULE,
                     OutsideGrowth.BACKGROUND_TOTAL));
+
+    /** For the hot methods in such a comparison. */
+    public static final List<Rule<?>> HOT_METHODS = HotRules.ALL;
 
     /** For a baseline of version 8 or later. */
     public static final List<Rule<?>> SINCE_SAVING = listOf(
@@ -45,7 +50,7 @@ public final class SuiteRules {
 
     /** Each rule once. */
     public static Stream<Rule<?>> all() {
-        return Stream.of(BETWEEN_COMMITS, SINCE_SAVING, TOO_LITTLE_CHECKED)
+        return Stream.of(BETWEEN_COMMITS, HOT_METHODS, SINCE_SAVING, TOO_LITTLE_CHECKED)
                 .flatMap(List::stream)
                 .distinct();
     }

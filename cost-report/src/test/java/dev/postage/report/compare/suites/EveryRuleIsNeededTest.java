@@ -3,6 +3,7 @@ package dev.postage.report.compare.suites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.verdict.Rule;
@@ -92,6 +93,7 @@ final class EveryRuleIsNeededTest {
                 suite.causes(),
                 suite.notices(),
                 suite.checked().notChecked(),
+                HotMethod.in(report).stream().map(HotMethod::fails).toList(),
                 ChangedMethod.in(report).stream().map(ChangedMethod::doubled).toList());
     }
 

@@ -12,6 +12,7 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.cost.code.HotPath;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.Account;
@@ -23,6 +24,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.suite.BuildLayout;
 import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.accept.AcceptLine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,6 +112,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         now,
                         moved,
                         methods.edits(),
+                        hotPaths(),
                         unchanged,
                         Stream.ofNullable(script.get("limit")).toList(),
                         options.contains("strict"),
@@ -170,6 +173,20 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         }
         Optional<SuiteCost> rerun = options.contains("rerun") ? Optional.of(suiteOf(NOW)) : Optional.empty();
         return settle(ReportDocument.of(gate.judge(checked, rerun), false));
+    }
+
+    /** The script's {@code hot} has a method of {@code Cart}, followed by those that it may call. */
+    private HotPaths hotPaths() {
+        List<MethodKey> reach = Stream.ofNullable(script.get("hot"))
+                .flatMap(names -> Stream.of(names.split(" ", 0)))
+                .map(name -> new MethodKey("Cart", name, "()V"))
+                .toList();
+        return new HotPaths(
+                reach.stream()
+                        .limit(1)
+                        .map(method -> new HotPath(method, Set.copyOf(reach), /* usesLibraries= */ true))
+                        .toList(),
+                script.getOrDefault("change", "").contains("jars"));
     }
 
     Path savedBaseline() {

@@ -16,12 +16,12 @@ import org.objectweb.asm.Opcodes;
  * which no test runs.
  *
  * @param changes {@code m0} has other instructions, {@code m0+} a new call, {@code m0?} a new line with only a call, and {@code -m0} is gone; {@code m6} is new;
- *     {@code Cart} or {@code Window} has another declaration; {@code jars} are upgraded; {@code app.yml} is edited,
+ *     {@code Cart} or {@code Window} has another declaration, and {@code @Cart} another mapping; {@code jars} are upgraded; {@code app.yml} is edited,
  *     {@code -app.yml} deleted and {@code ?app.yml} never read; {@code new.sql} is added
  */
 record ScriptedCode(Set<String> changes) {
     static ScriptedCode of(String changes) {
-        if (!changes.matches("( *(-?m[0-6][+?]?|Cart|Window|jars|[-?]?app.yml|new.sql))* *")) {
+        if (!changes.matches("( *(-?m[0-6][+?]?|Cart|@Cart|Window|jars|[-?]?app.yml|new.sql))* *")) {
             throw new IllegalArgumentException("unknown change in " + changes);
         }
         return new ScriptedCode(Set.of(changes.strip().split(" +", 0)));
@@ -33,6 +33,9 @@ record ScriptedCode(Set<String> changes) {
 
     Map<String, byte[]> classes() {
         ClassWriter cart = type("Cart", "Cart.java", changes.contains("Cart"));
+        if (changes.contains("@Cart")) {
+            cart.visitAnnotation("Ljakarta/persistence/SecondaryTable;", true);
+        }
         for (int method = 0; method < (changes.contains("m6") ? 7 : 6); method++) {
             String name = "m" + method;
             if (!changes.contains("-" + name)) {

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  *   <li>{@code uncounted}: its JVM cannot count {@code Cart}; {@code exact}: its JVM counts in another unit
  *   <li>{@code mocks=N}: further instructions in scaffolding; {@code whole}: its JVM does not keep that apart
  *   <li>{@code incidental=N}, {@code turns=N}, {@code mock.calls=N}: those events of each of its methods and calls
+ *   <li>{@code locks=N}, {@code shared=N}: the locks that they take, and how many of those are shared
  *   <li>{@code set-up:WORD}, {@code thread:WORD}: the same words for its set-up, and for a thread that it feeds
  *   <li>{@code started:WORD}: the same for a thread that it starts itself
  *   <li>{@code sql.statements=N}, or another of the {@link #METRICS}: like {@code objects}
@@ -69,7 +70,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
     private static final Pattern WORD = Pattern.compile(
             "((set-up|thread|started|first|cheapest):)?([a-z]|t\\d+|" + CALL + "|" + String.join("|", METRICS)
                     + "|own|json-(api|bind)|objects|bytes|once|runs|peak|edited|recompiled|nested|fails|hangs|skipped|retried|lost"
-                    + "|overflows|uncounted|exact|mocks|whole|incidental|turns|mock.calls|endpoint|direct|untotalled|arguments|loop)");
+                    + "|overflows|uncounted|exact|mocks|whole|incidental|turns|locks|shared|mock.calls|endpoint|direct|untotalled|arguments|loop)");
 
     /** Semicolons separate the tests. */
     static List<ScriptedTest> parseAll(String run) {
@@ -253,6 +254,8 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 InclusiveCost.INCIDENTAL, runs() * number("incidental"),
                 InclusiveCost.SCAFFOLDING, runs() * number("mocks"),
                 InclusiveCost.TURNS, number("turns"),
+                InclusiveCost.LOCKS, number("locks"),
+                InclusiveCost.SHARED_LOCKS, number("shared"),
                 InclusiveCost.MOCK_CALLS, number("mock.calls")));
         if (allocatingRuns > 0) {
             Stream.of("sql.statements", "http.calls")

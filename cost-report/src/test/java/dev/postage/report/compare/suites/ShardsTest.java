@@ -86,6 +86,17 @@ final class ShardsTest {
     }
 
     @Test
+    void aHotMethodIsCheckedIfAnyShardCallsIt() throws Exception {
+        String tests = "a=9k m0=5k; b=9k m2=5k";
+        List<ReportDocument> called = shards(Map.of("change", "m1", "hot", "m0 m1", "base", tests, "now", tests));
+        List<ReportDocument> uncalled = shards(Map.of("change", "m1", "hot", "m3 m1", "base", tests, "now", tests));
+
+        assertThat(uncalled).extracting(ReportDocument::exitCode).containsOnly(0);
+        assertThat(merge(uncalled).exitCode()).isEqualTo(4);
+        assertThat(merge(called).exitCode()).isZero();
+    }
+
+    @Test
     void reportsANewFailureInAShardWithoutCounts() throws Exception {
         Map<String, String> script = Map.of("base", "b fails lost", "now", "b fails lost; c fails lost");
         ReportDocument second = new ScriptedBuilds(folder, script).compare(Shard.parse("2/2"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.document.ChangedCode;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.format.TerminalReport;
@@ -24,12 +25,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the cases in {@code verdicts.txt} and {@code saved-verdicts.txt}, from the builds to the report. */
+/** Checks the cases in the tables {@code *verdicts.txt}, from the builds to the report. */
 final class VerdictTableTest {
     private static final Path TABLES = Path.of("src/test/resources/suite");
 
     private static final Pattern KEY = Pattern.compile(
-            "(base|now|mixed)( again| narrow| plain)?|change|options|limit|accept|jar|outside|module|broken|cached"
+            "(base|now|mixed)( again| narrow| plain)?|change|hot|options|limit|accept|jar|outside|module|broken|cached"
                     + "|verdict|rule|needs|waiver|says|never says|saves|then runs");
 
     private static final Pattern OPTIONS = Pattern.compile("( ?(strict|require-checked|rerun|save))*");
@@ -38,7 +39,7 @@ final class VerdictTableTest {
     Path folder;
 
     static Stream<Arguments> cases() throws IOException {
-        return casesIn("verdicts.txt");
+        return Stream.concat(casesIn("verdicts.txt"), casesIn("hot-verdicts.txt"));
     }
 
     static Stream<Arguments> savedBaselines() throws IOException {
@@ -116,9 +117,11 @@ final class VerdictTableTest {
 
     private static String rulesOf(ReportDocument report) {
         TestSuite suite = report.suites().get(0);
-        return Stream.concat(
+        return Stream.of(
                         suite.tests().stream().flatMap(test -> test.rule().stream()),
+                        hotCosts(report).flatMap(cost -> cost.rule().stream()),
                         suite.checked().gapRules().stream())
+                .flatMap(rules -> rules)
                 .filter(rule -> !rule.equals(Rule.LIMITS))
                 .distinct()
                 .collect(Collectors.joining("; "));
@@ -128,6 +131,7 @@ final class VerdictTableTest {
         TestSuite suite = report.suites().get(0);
         return Stream.of(
                         Stream.of("exit " + report.exitCode()),
+                        hotCosts(report).filter(HotMethod.Cost::fails).map(VerdictTableTest::describe),
                         suite.causes().stream()
                                 .map(cause -> describe(cause, suite))
                                 .sorted(),
@@ -148,6 +152,16 @@ final class VerdictTableTest {
                         .distinct()
                         .collect(Collectors.joining())
                 + " in " + String.join(" ", tests).replaceAll("[$.]\\S+", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static Stream<HotMethod.Cost> hotCosts(ReportDocument report) {
+        return HotMethod.in(report).stream().flatMap(method -> method.costs().stream());
+    }
+
+    private static String describe(HotMethod.Cost cost) {
+        HotMethod.Cause cause = cost.cause().orElseThrow();
+        return "hot " + nameOf(cause.code()) + (cause.measured() ? "" : "?") + " in "
+                + cost.in().replaceAll("[$.]\\S+", "").toLowerCase(Locale.ROOT);
     }
 
     private static String nameOf(ChangedCode code) {

@@ -188,8 +188,8 @@ final class ShortAnswerTest {
             CodeChange.Kind kind, String type, String name, String descriptor, Optional<Long> before, long now) {
         ChangedMethod.Compared cost = new ChangedMethod.Compared(
                 "tests",
-                before.map(old -> new ChangedMethod.Totals(1, old, 0, 0, 0)),
-                new ChangedMethod.Totals(1, now, 0, 0, 0),
+                before.map(old -> new ChangedMethod.Totals(1, old, 0, 0, 0, 0)),
+                new ChangedMethod.Totals(1, now, 0, 0, 0, 0),
                 false,
                 Optional.empty());
         ChangedCode code = new ChangedCode(

@@ -20,8 +20,12 @@ final class SuiteRulesPageTest {
     @Test
     void listsEveryRuleInOrder() throws IOException {
         String text = Files.readString(PAGE);
-        String expected =
-                text.substring(0, text.indexOf(BEGIN)) + BEGIN + rules() + gaps() + text.substring(text.indexOf(END));
+        String expected = text.substring(0, text.indexOf(BEGIN))
+                + BEGIN
+                + rules()
+                + hotRules()
+                + gaps()
+                + text.substring(text.indexOf(END));
         if (Boolean.getBoolean("golden.refresh")) {
             Files.writeString(PAGE, expected);
         }
@@ -56,9 +60,17 @@ final class SuiteRulesPageTest {
         return SuiteRules.BETWEEN_COMMITS.contains(rule) ? "" : "baselines";
     }
 
+    private static String hotRules() {
+        return table(SuiteRules.HOT_METHODS, "| rule for hot methods | what it decides |");
+    }
+
     private static String gaps() {
-        return SuiteRules.TOO_LITTLE_CHECKED.stream()
+        return table(SuiteRules.TOO_LITTLE_CHECKED, "| rule | the exit code is 4 if |");
+    }
+
+    private static String table(List<Rule<?>> rules, String header) {
+        return rules.stream()
                 .map(rule -> "| " + rule.name() + " | " + rule.sentence() + " |\n")
-                .collect(Collectors.joining("", "| rule | the exit code is 4 if |\n|---|---|\n", "\n"));
+                .collect(Collectors.joining("", header + "\n|---|---|\n", "\n"));
     }
 }

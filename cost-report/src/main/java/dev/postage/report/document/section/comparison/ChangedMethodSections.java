@@ -161,6 +161,9 @@ public final class ChangedMethodSections {
      * grew.
      */
     private Text mark(ChangedMethod method, ChangedMethod.Compared cost) {
+        if (method.takesNewLock() && !unseen.containsKey(method.cause())) {
+            return marks.getOrDefault(method.cause(), NOTICE);
+        }
         if (!cost.hasGrown() && !method.repeatsMock() && !reading.contains(method.cause())) {
             return Optional.ofNullable(unseen.get(method.cause()))
                     .map(metric -> marks.get(method.cause()).then(" (" + MetricWords.name(metric) + ")"))

@@ -17,6 +17,7 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.comparison.HotSections;
 import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.document.section.table.ItemTables;
 import dev.postage.report.document.text.Numbers;
@@ -55,6 +56,11 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
         return report.suites().stream()
                 .flatMap(suite -> suite.lines().map(lines -> new TestedLineSections(suite, lines)).stream())
                 .toList();
+    }
+
+    /** What the marked methods cost. */
+    public Section hotMethods() {
+        return HotSections.measured(lines.hotMethods(), suite.withLabel("What the hot methods cost"));
     }
 
     /** The loops that read or write for each item, whose cost small tests do not show. */

@@ -1,0 +1,117 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.cost.code.HotPath;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.suite.RowKind;
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.change.SuiteChanges;
+import dev.postage.report.verdict.hot.HotSample;
+import dev.postage.report.verdict.hot.JudgedSample;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Takes the costs of the hot methods out of a module's runs at both commits, and judges them. */
+record HotSamples(SuiteComparison comparison) {
+
+    /**
+     * Where a hot method ran.
+     *
+     * @param row today's {@linkplain BaseCommit#nameOf name}; empty for background threads
+     */
+    record Place(MethodKey method, String module, String row) {
+        boolean isBackground() {
+            return row.isEmpty();
+        }
+    }
+
+    /**
+     * The samples in those rows of a run that did the same work on both sides.
+     *
+     * @param first the module's first run, whose names the places have
+     */
+    Map<Place, JudgedSample> inRows(ModuleVerdict run, ModuleVerdict first, Predicate<MethodKey> rows) {
+        Map<Place, JudgedSample> samples = new LinkedHashMap<>();
+        Supplier<SuiteChanges> changes = changesIn(run);
+        for (JudgedTest row : run.verdict().tests()) {
+            TestCost cost = row.cost();
+            LongFunction<Map<MethodKey, Counts>> earlier =
+                    run.judge().commit().rows().get(BaseCommit.nameOf(cost));
+            if (earlier != null && rows.test(cost.method()) && doesSameWork(row, run)) {
+                Map<MethodKey, MethodCost> later = costsIn(cost);
+                String name = first.judge().base().newName().apply(BaseCommit.nameOf(cost));
+                pathsAmong(later)
+                        .map(path -> new HotSample(path, Optional.of(row), earlier.apply(row.runsBefore()), later))
+                        .forEach(sample -> add(sample, run.module(), name, changes, samples));
+            }
+        }
+        return samples;
+    }
+
+    private static boolean doesSameWork(JudgedTest row, ModuleVerdict run) {
+        return run.verdict().account().doesSameWork(row)
+                && (row.cost().row().kind() != RowKind.TEST
+                        || row.runsBefore() == row.cost().allRuns().runs());
+    }
+
+    /** Those on the background threads of a module, in whose two runs the same tests must have fed them. */
+    Map<Place, JudgedSample> inBackground(ModuleVerdict first, SavedMethodCosts earlier, SuiteCost later) {
+        Map<Place, JudgedSample> samples = new LinkedHashMap<>();
+        Map<MethodKey, MethodCost> costs = costsOnThreadsOf(later);
+        Supplier<SuiteChanges> changes = changesIn(first);
+        pathsAmong(costs)
+                .map(path -> new HotSample(
+                        path, Optional.empty(), earlier.backgroundOf(first.origin(), comparison.edits()), costs))
+                .forEach(sample -> add(sample, first.module(), "", changes, samples));
+        return samples;
+    }
+
+    private void add(
+            HotSample sample, String module, String row, Supplier<SuiteChanges> changes, Map<Place, JudgedSample> to) {
+        if (sample.isCompared()) {
+            to.put(
+                    new Place(sample.path().method(), module, row),
+                    JudgedSample.of(sample, comparison.edits(), changes));
+        }
+    }
+
+    private Stream<HotPath> pathsAmong(Map<MethodKey, MethodCost> costs) {
+        return comparison.hot().all().stream().filter(path -> costs.containsKey(path.method()));
+    }
+
+    /** Comparing the code takes a while, and most runs have no growth to explain. */
+    private static Supplier<SuiteChanges> changesIn(ModuleVerdict run) {
+        Map<String, SuiteChanges> once = new HashMap<>();
+        return () -> once.computeIfAbsent(run.module(), any -> run.changes());
+    }
+
+    private Map<MethodKey, MethodCost> costsIn(TestCost row) {
+        Map<MethodKey, MethodCost> costs = row.costsOf(this::matters);
+        SavedMethodCosts.libraries(row)
+                .forEach(jar -> costs.merge(MethodCost.keyOf(jar), MethodCost.of(jar), MethodCost::plus));
+        return costs;
+    }
+
+    private Map<MethodKey, MethodCost> costsOnThreadsOf(SuiteCost suite) {
+        return suite.background().stream()
+                .filter(cost -> matters(MethodCost.keyOf(cost)))
+                .collect(Collectors.toMap(MethodCost::keyOf, MethodCost::of, MethodCost::plus));
+    }
+
+    private boolean matters(MethodKey method) {
+        return comparison.edits().methods().containsKey(method)
+                || comparison.hot().all().stream()
+                        .anyMatch(path -> path.method().equals(method));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.code.HotPath;
+import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.document.HotMethod;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.hot.JudgedSample;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes each hot method for the report. */
+record HotSummary(SuiteComparison comparison, Map<HotSamples.Place, JudgedSample> samples) {
+
+    List<HotMethod> methods() {
+        List<Set<MethodKey>> atBase = comparison.before().methodCosts().methodsByRow(comparison.edits(), hot());
+        return comparison.hot().all().stream()
+                .map(path -> describe(path, atBase))
+                .toList();
+    }
+
+    private Set<MethodKey> hot() {
+        return comparison.hot().all().stream().map(HotPath::method).collect(Collectors.toSet());
+    }
+
+    /** @param atBase the methods that ran together there */
+    private HotMethod describe(HotPath path, List<Set<MethodKey>> atBase) {
+        List<JudgedSample> own = samples.values().stream()
+                .filter(each -> each.sample().path().method().equals(path.method()))
+                .toList();
+        List<HotMethod.Cost> costs = own.isEmpty()
+                ? HotMethod.measured(path.method(), comparison.now().suites().values())
+                        .costs()
+                : own.stream().map(HotSummary::costOf).toList();
+        Set<String> affected = editedAmong(atBase.stream().filter(ran -> ran.contains(path.method())), path);
+        Set<String> checked =
+                editedAmong(own.stream().map(each -> each.sample().earlier().keySet()), path);
+        String name = path.method().qualifiedName();
+        if (path.mayCallChange(comparison.edits(), comparison.hot().otherLibraries())) {
+            affected.add(name);
+        }
+        if (!own.isEmpty() || (isNew(path, atBase) && !costs.isEmpty())) {
+            checked.add(name);
+        }
+        return HotMethod.of(path.method(), costs.stream(), affected, checked);
+    }
+
+    private static HotMethod.Cost costOf(JudgedSample judged) {
+        return HotMethod.Cost.of(
+                judged.sample()
+                        .row()
+                        .map(row -> TestCost.nameOf(row.cost().method()))
+                        .orElse(MethodWorkload.BACKGROUND),
+                judged);
+    }
+
+    /** It then has no earlier cost, so it is enough that it was measured. */
+    private boolean isNew(HotPath path, List<Set<MethodKey>> atBase) {
+        EditedMethod edited = comparison.edits().methods().get(path.method());
+        return edited != null
+                && edited.change().kind() == CodeChange.Kind.ADDED
+                && atBase.stream().noneMatch(ran -> ran.contains(path.method()));
+    }
+
+    private Set<String> editedAmong(Stream<Set<MethodKey>> rows, HotPath path) {
+        Set<MethodKey> edited = new HashSet<>(comparison.edits().methods().keySet());
+        edited.retainAll(path.reach());
+        return rows.flatMap(ran -> edited.stream().filter(ran::contains))
+                .map(MethodKey::qualifiedName)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.postage.report.cost.code;
+
+import dev.postage.report.runs.MethodKey;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A hot method, with all that it may call as far as the class files show. The keys are stable.
+ *
+ * @param reach the methods of the main code, including itself
+ * @param usesLibraries whether any of them calls a class outside the project and the JDK
+ */
+public record HotPath(MethodKey method, Set<MethodKey> reach, boolean usesLibraries) {
+
+    static HotPath from(MainCode.Method start, MainCode code) {
+        Set<MainCode.Method> reached = ValueFlow.closure(List.of(start), code::calleesOf);
+        return new HotPath(
+                start.key(),
+                reached.stream().map(MainCode.Method::key).collect(Collectors.toSet()),
+                reached.stream()
+                        .flatMap(MainCode.Method::targets)
+                        .map(MainCode.Target::owner)
+                        .anyMatch(owner -> !code.has(owner) && !owner.startsWith("java/") && !owner.startsWith("[")));
+    }
+
+    /** Whether it may call an edited method or an upgraded library. */
+    public boolean mayCallChange(Edits edits, boolean otherLibraries) {
+        return (otherLibraries && usesLibraries)
+                || !Collections.disjoint(reach, edits.methods().keySet());
+    }
+}

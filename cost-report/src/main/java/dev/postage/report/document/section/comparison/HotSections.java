@@ -1,0 +1,219 @@
+package dev.postage.report.document.section.comparison;
+
+import dev.postage.report.cost.Metric;
+import dev.postage.report.document.HotMethod;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ShardResult;
+import dev.postage.report.document.layout.Block;
+import dev.postage.report.document.layout.Cell;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Table;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.ChangedMethodWords;
+import dev.postage.report.document.text.MethodNames;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
+import dev.postage.report.verdict.ExitCode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a call of each hot method costs, and which line has added to that. */
+public final class HotSections {
+    private static final String NOUN = "hot method";
+    private static final int MAX_NAMED = 3;
+
+    private HotSections() {}
+
+    /** The failures, and then a row for each other hot method that the change has reached. */
+    public static List<Section> of(ReportDocument report) {
+        List<HotMethod> all = HotMethod.in(report);
+        Content failures =
+                new Content().series(NOUN, all.stream().filter(HotMethod::fails).toList(), HotSections::failure);
+        Table table = table();
+        all.stream()
+                .filter(method -> method.isReached() && !method.fails())
+                .forEach(method -> method.costs().stream()
+                        .limit(1)
+                        .forEach(cost -> addRow(table, method, cost, all).add(Cell.text(mark(method, cost)))));
+        Content others = table.rows().isEmpty() ? new Content() : new Content().add(table.withoutEmptyColumns());
+        others.items(Tone.WARNING, excuses(all));
+        // another shard's tests may well check them
+        if (ShardResult.in(report).isEmpty()) {
+            others.items(
+                    Tone.WARNING,
+                    all.stream()
+                            .filter(HotMethod::isUnchecked)
+                            .map(HotSections::gap)
+                            .toList());
+        }
+        boolean opens = report.outcome() != ExitCode.LIMIT_BREACHED;
+        return List.of(
+                failures.toSection("A message costs more", Tone.BAD, Prominence.OPENING),
+                others.toUntitledSection("What the hot methods cost", opens ? Prominence.OPENING : Prominence.LEAD));
+    }
+
+    /** What each costs in a project's tests. */
+    public static Section measured(List<HotMethod> methods, String title) {
+        Table table = table();
+        methods.forEach(method -> method.costs().forEach(cost -> addRow(table, method, cost, methods)));
+        Content content = table.rows().isEmpty() ? new Content() : new Content().add(table.withoutEmptyColumns());
+        return content.items(
+                        Tone.WARNING,
+                        methods.stream()
+                                .filter(method -> method.costs().isEmpty())
+                                .map(method -> "No test calls the hot method " + method.name() + ".")
+                                .toList())
+                .toUntitledSection(title, Prominence.LEAD);
+    }
+
+    private static Table table() {
+        Table table = Table.light().listing(NOUN);
+        table.header()
+                .text(NOUN, "in")
+                .numbers("calls", "instructions/call", "objects/call", "bytes/call")
+                .text("");
+        return table;
+    }
+
+    private static Table.Row addRow(Table table, HotMethod method, HotMethod.Cost cost, List<HotMethod> all) {
+        boolean overloaded =
+                all.stream().filter(other -> other.name().equals(method.name())).count() > 1;
+        return table.row()
+                .add(Cell.code(overloaded ? ShortNames.withoutPackage(MethodNames.of(method.method())) : method.name()))
+                .text(ShortNames.withoutPackage(cost.in()))
+                .numbers(
+                        bothSides(cost, side -> Numbers.whole(side.calls())),
+                        bothSides(cost, side -> ChangedMethodWords.perCall(side.instructions(), side.calls())),
+                        bothSides(cost, side -> ChangedMethodWords.perCall(side.objects(), side.calls())),
+                        bothSides(cost, side -> ChangedMethodWords.perCall(side.bytes(), side.calls())));
+    }
+
+    private static String bothSides(HotMethod.Cost cost, Function<HotMethod.Totals, String> number) {
+        return Stream.concat(cost.before().stream(), Stream.of(cost.after()))
+                .map(number)
+                .distinct()
+                .collect(Collectors.joining(" -> "));
+    }
+
+    private static Text mark(HotMethod method, HotMethod.Cost cost) {
+        if (cost.before().isEmpty()) {
+            return method.isUnchecked() ? Text.of("not compared").in(Tone.WARNING) : Text.of("new");
+        }
+        return cost.rule().isEmpty()
+                ? Text.EMPTY
+                : Text.of(cost.varies() ? "varies" : "accepted").in(Tone.WARNING);
+    }
+
+    private static List<String> excuses(List<HotMethod> methods) {
+        List<String> names = methods.stream()
+                .filter(method -> method.costs().stream().anyMatch(HotMethod.Cost::varies))
+                .map(HotMethod::name)
+                .distinct()
+                .toList();
+        return names.isEmpty()
+                ? List.of()
+                : List.of("Over the limit, but chance or another mix of calls can explain that: "
+                        + PlainText.abridged(names, "; ", MAX_NAMED, NOUN) + ".");
+    }
+
+    private static String gap(HotMethod method) {
+        List<String> missed = method.affected().stream()
+                .filter(name -> !method.checked().contains(name))
+                .toList();
+        return "The hot method " + method.name() + " was NOT CHECKED: "
+                + (method.checked().isEmpty()
+                        ? "it may call changed code, but no test calls it at both commits. Merge a test of it first."
+                        : "no compared test runs "
+                                + ShortNames.withoutPackage(missed.get(0).replace('#', '.'))
+                                + " on its path, as one did at the base. Keep that test until this change is merged.");
+    }
+
+    private static Content failure(HotMethod method) {
+        Content details = new Content();
+        causes(method).forEach(cost -> details.add(new Block.Paragraph(cause(cost))));
+        return new Content().add(new Block.Paragraph(headline(method))).indented(details);
+    }
+
+    /** The worst cost of each cause. */
+    public static List<HotMethod.Cost> causes(HotMethod method) {
+        Set<String> seen = new HashSet<>();
+        return method.costs().stream()
+                .filter(cost ->
+                        cost.fails() && seen.add(cost.cause().orElseThrow().name()))
+                .limit(MAX_NAMED)
+                .toList();
+    }
+
+    private static Text headline(HotMethod method) {
+        HotMethod.Cost worst = method.costs().get(0);
+        long others = method.costs().stream().filter(HotMethod.Cost::fails).count() - 1;
+        String changes = Stream.concat(worst.exceeded().stream(), Stream.of(Metric.INSTRUCTIONS))
+                .distinct()
+                .map(metric -> MetricWords.change(
+                        metric,
+                        worst.before().orElseThrow().perCall(metric),
+                        worst.after().perCall(metric)))
+                .collect(Collectors.joining(", "));
+        return Text.code(method.name())
+                .then(" costs more for each call in " + ShortNames.withoutPackage(worst.in())
+                        + (others > 0 ? " and " + PlainText.counted(others, "other") : "") + ": " + changes + ".");
+    }
+
+    private static Text cause(HotMethod.Cost cost) {
+        HotMethod.Cause cause = cost.cause().orElseThrow();
+        String name = CauseFormatter.name(cause.code());
+        return Text.of(cause.measured() ? "Added by " : "The likeliest cause is ")
+                .then(Text.code(cause.code().file().isPresent() ? ShortNames.withoutPackage(name) : name))
+                .then(cause.action().isEmpty() ? "." : ", which " + cause.action() + ".");
+    }
+
+    /** A failure and one of its {@link #causes} as plain text, which must be escaped before it is printed. */
+    public static List<String> sentences(HotMethod method, HotMethod.Cost cost) {
+        return List.of(headline(method).plain(), cause(cost).plain());
+    }
+
+    /** The same for its first cause, on one line. */
+    public static String summary(HotMethod method) {
+        return String.join(" ", sentences(method, method.costs().get(0)));
+    }
+
+    /** For the last line of a report, such as {@code 2 hot methods: 1 pass, 1 fail}. */
+    public static Optional<String> counts(ReportDocument report) {
+        boolean inShard = ShardResult.in(report).isPresent();
+        Map<String, Long> results = HotMethod.in(report).stream()
+                .collect(Collectors.groupingBy(method -> result(method, inShard), TreeMap::new, Collectors.counting()));
+        return Optional.of(results)
+                .filter(any -> !results.isEmpty())
+                .map(any -> PlainText.counted(HotMethod.in(report).size(), NOUN) + ": "
+                        + results.entrySet().stream()
+                                .map(each -> Numbers.whole(each.getValue()) + " " + each.getKey())
+                                .collect(Collectors.joining(", ")));
+    }
+
+    private static String result(HotMethod method, boolean inShard) {
+        if (method.fails()) {
+            return "fail";
+        }
+        if (method.isUnchecked()) {
+            return inShard ? "left to the merge" : "not checked";
+        }
+        String mark = method.costs().stream()
+                .findFirst()
+                .map(cost -> mark(method, cost).plain())
+                .orElse("");
+        return !method.isReached() ? "not reached" : mark.isEmpty() ? "pass" : mark.replace("varies", "may vary");
+    }
+}

@@ -1,0 +1,178 @@
+package dev.postage.report.verdict.hot;
+
+import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.lines.Actions;
+import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.SourceNames;
+import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.cause.BaseCommit;
+import dev.postage.report.verdict.cause.Shares;
+import dev.postage.report.verdict.cause.Suspects;
+import dev.postage.report.verdict.change.OwnGrowth;
+import dev.postage.report.verdict.change.SuiteChanges;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** Finds the changed line or library that has added to one metric of a {@link HotSample}. */
+record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges changes) {
+
+    /** Empty if nothing has changed that could have an effect there. */
+    Optional<HotCause> cause() {
+        List<EditedMethod> grown = sample.later().keySet().stream()
+                .sorted()
+                .flatMap(key -> Stream.ofNullable(edits.methods().get(key)))
+                .filter(method -> sample.growth(method.key(), metric) > 0)
+                .toList();
+        return innermost(grown.stream().filter(method -> accounts(shareOfEdit(method))))
+                .map(this::causeIn)
+                .or(this::library)
+                .or(() -> largestOnPath(grown))
+                .or(this::likeliest);
+    }
+
+    private boolean accounts(double part) {
+        return Shares.accountsFor(part, sample.growth(metric));
+    }
+
+    /** A caller has the growth of its callee too. A new method has no earlier cost, so the line that calls it pays. */
+    private Optional<EditedMethod> innermost(Stream<EditedMethod> methods) {
+        return methods.min(Comparator.comparing((EditedMethod method) -> !isOnPath(method))
+                .thenComparing(method -> sample.before(method.key()).calls() == 0)
+                .thenComparingLong(method -> sample.after(method.key()).total().instructions()));
+    }
+
+    private boolean isOnPath(EditedMethod method) {
+        return sample.path().reach().contains(method.key());
+    }
+
+    /** Several edits may account for the growth together. */
+    private Optional<HotCause> largestOnPath(List<EditedMethod> grown) {
+        List<EditedMethod> onPath = grown.stream().filter(this::isOnPath).toList();
+        boolean together =
+                accounts(onPath.stream().mapToDouble(this::shareOfEdit).sum());
+        return onPath.stream()
+                .max(Comparator.comparingDouble(this::shareOfEdit))
+                .filter(method -> together)
+                .map(this::causeIn);
+    }
+
+    /** What a library asks of the JDK is not measured, so any growth of its own code points to it. */
+    private Optional<HotCause> library() {
+        ToDoubleFunction<CodeChange> growth = jar -> sample.growth(BaseCommit.keyOf(jar.key()), Metric.INSTRUCTIONS);
+        return changes.code().stream()
+                .filter(change -> change.kind() == CodeChange.Kind.LIBRARY && growth.applyAsDouble(change) > 0)
+                .max(Comparator.comparingDouble(growth))
+                .map(jar -> new HotCause(jar, /* measured= */ true, ""));
+    }
+
+    private Optional<HotCause> likeliest() {
+        List<CodeChange> suspects = sample.row()
+                .filter(JudgedTest::comparesOwnCost)
+                .map(row -> new Suspects(changes).of(OwnGrowth.of(row), /* remote= */ false))
+                .orElseGet(() -> changes.code().stream()
+                        .filter(change -> !change.ofTests())
+                        .toList());
+        // an edit on the path has been measured, and has not grown by enough
+        return suspects.stream()
+                .min(Comparator.comparing(change -> sample.path().reach().contains(SourceNames.stable(change.key()))))
+                .map(change -> new HotCause(change, /* measured= */ false, ""));
+    }
+
+    /** The most of a method's growth that its edit can have added. */
+    private double shareOfEdit(EditedMethod method) {
+        double growth = sample.growth(method.key(), metric);
+        boolean steers = method.changedLines().isEmpty()
+                || (!method.onlyInserts() && method.branchingLine().isPresent());
+        double onLines =
+                byChangedLine(method).values().stream().mapToDouble(it -> it).sum();
+        return steers ? growth : Math.min(growth, onLines);
+    }
+
+    /** Only calls are measured by line, so the method's own work goes to the line that looks like it. */
+    private Map<Integer, Double> byChangedLine(EditedMethod method) {
+        Map<Integer, Double> lines = new TreeMap<>();
+        double own = metric.of(sample.after(method.key()).total());
+        for (Map.Entry<SourceSite, Counts> site : sitesOf(method).entrySet()) {
+            double cost = metric.of(site.getValue());
+            own -= cost;
+            if (method.changedLines().contains(site.getKey().line())) {
+                lines.merge(site.getKey().line(), cost, Double::sum);
+            }
+        }
+        double added = own - ownBefore(method);
+        lineOfOwnWork(method).filter(any -> added > 0).ifPresent(line -> lines.merge(line, added, Double::sum));
+        return lines;
+    }
+
+    private Map<SourceSite, Counts> sitesOf(EditedMethod method) {
+        Map<SourceSite, Counts> sites = new HashMap<>(sample.after(method.key()).sites());
+        sites.replaceAll((site, cost) -> new MethodCost(cost, Map.of()).betweenCommits());
+        return sites;
+    }
+
+    /** It is only known in instructions. */
+    private double ownBefore(EditedMethod method) {
+        MethodCost old = sample.before(method.key());
+        return metric != Metric.INSTRUCTIONS || old.calls() == 0
+                ? 0
+                : (double) old.total().extra(BaseCommit.OWN_INSTRUCTIONS)
+                        * sample.after(method.key()).calls()
+                        / old.calls();
+    }
+
+    private Optional<Integer> lineOfOwnWork(EditedMethod method) {
+        Optional<Integer> first = Optional.of(method.change().line());
+        if (metric == Metric.INSTRUCTIONS) {
+            return method.branchingLine().or(() -> first);
+        }
+        return metric instanceof Metric
+                ? method.allocatingLine()
+                : method.lockingLine().or(() -> first);
+    }
+
+    private HotCause causeIn(EditedMethod method) {
+        CodeChange whole = method.change();
+        int line = byChangedLine(method).entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(whole.line());
+        CodeChange atLine = new CodeChange(
+                whole.kind(),
+                whole.key(),
+                whole.sourceFile(),
+                line,
+                whole.ofTests(),
+                whole.callsMore(),
+                whole.redirect(),
+                whole.costBefore());
+        return new HotCause(atLine, /* measured= */ true, actionAt(method, line));
+    }
+
+    /** An object is allocated before its constructor is called, so that call stands for it. */
+    private String actionAt(EditedMethod method, int line) {
+        Map<SourceSite, Counts> sites = sitesOf(method);
+        ToDoubleFunction<SourceSite> weight = site -> metric.of(sites.get(site))
+                + (metric == Metric.BLOCKS && site.callee().endsWith("<init>")
+                        ? sites.get(site).extra(MethodCost.ENTRIES)
+                        : 0);
+        return sites.keySet().stream()
+                .filter(site -> site.line() == line && method.changedLines().contains(line))
+                .filter(site -> accounts(weight.applyAsDouble(site)))
+                .max(Comparator.comparingDouble(weight).thenComparing(SourceSite::callee))
+                .map(Actions::describeCall)
+                .orElse("");
+    }
+}
