@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ConstructTableTest {
-    private static final Path PAGE = Path.of("..", "docs", "results", "costs-of-java.md")
+    private static final Path TABLE = Path.of("..", "docs", "results", "data", "costs-of-java.tsv")
             .toAbsolutePath()
             .normalize();
 
@@ -71,14 +71,14 @@ class ConstructTableTest {
 
     @Test
     void isWrittenDown() throws IOException {
-        String page = CostsPage.of(
+        String table = CostsTable.of(
                 ConstructFile.of(25), RecordedAnswers.read("constructs", 21).costs());
         if (Boolean.getBoolean("golden.refresh")) {
-            Files.writeString(PAGE, page);
+            Files.writeString(TABLE, table);
         }
-        assertThat(Files.exists(PAGE) ? Files.readString(PAGE) : "")
-                .as("%s; run with -Dgolden.refresh=true to accept", PAGE)
-                .isEqualTo(page);
+        assertThat(Files.exists(TABLE) ? Files.readString(TABLE) : "")
+                .as("%s; run with -Dgolden.refresh=true to accept", TABLE)
+                .isEqualTo(table);
     }
 
     @Test
