@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the JSON format, and the results that are committed to the repository. */
 final class ResultsTest {
     private static final Path DOCS = Path.of("..", "docs", "results");
+    private static final String LINK = "The figures are in [throughput.tsv](data/throughput.tsv).\n";
     private static final Conditions CONDITIONS = new Conditions(
             "2026-12-01T10:00:00Z",
             new Conditions.Machine(2, "", 1L << 34, "Linux 6 amd64"),
@@ -87,13 +88,34 @@ final class ResultsTest {
         String page = ThroughputPage.render(all);
         int figures = page.indexOf("\n## All figures\n");
         String summary = page.substring(0, figures);
-        if (Boolean.getBoolean("golden.refresh")) {
-            Files.writeString(DOCS.resolve("throughput.md"), summary);
-        }
-        assertThat(summary).isEqualTo(Files.readString(DOCS.resolve("throughput.md")));
+        assertCommitted("throughput.md", summary.replaceAll("(?m)(^\\|.*\n)+", LINK));
+        assertCommitted("data/throughput.tsv", tablesOf(summary));
         Golden.matches("throughput-figures.txt", page.substring(figures));
         Collections.reverse(all);
         assertThat(ThroughputPage.render(all)).as("other order of files").isEqualTo(page);
+    }
+
+    /** Joins the tables of all brokers as tab-separated values. */
+    private static String tablesOf(String summary) {
+        StringBuilder table = new StringBuilder();
+        String broker = "";
+        for (String line : summary.lines().toList()) {
+            boolean header = line.startsWith("| scenario ");
+            if (line.startsWith("## ")) {
+                broker = line.substring(3);
+            } else if (line.startsWith("| ") && (!header || table.isEmpty())) {
+                String cells = line.substring(2, line.length() - 2).replace(" | ", "\t");
+                table.append((header ? "broker" : broker) + "\t" + cells + "\n");
+            }
+        }
+        return table.toString();
+    }
+
+    private static void assertCommitted(String name, String text) throws IOException {
+        if (Boolean.getBoolean("golden.refresh")) {
+            Files.writeString(DOCS.resolve(name), text);
+        }
+        assertThat(text).as(name).isEqualTo(Files.readString(DOCS.resolve(name)));
     }
 
     private static List<String> violations(String json) throws IOException {
