@@ -36,10 +36,16 @@ final class ReferenceTablesTest {
             --all-benchmarks Lift the [budget for benchmarks](benchmarks.md#branches-and-upgrades).
             --base Compare the project with [exactly this commit](compare.md#which-commit-is-the-base).
             --baseline Compare with this [baseline](baselines.md).
+            --benchmark-json Write the costs for [a chart over time](ci.md#a-chart-over-time).
             --bisect The metric to [follow through a range](upgrades.md#finding-the-release-that-caused-a-change).
             --clock Choose the [clock](dates.md); `work` is virtual. Default: as in the baseline, otherwise work.
+            --delivery [A handler](../measure.md#a-program): package.Class#method or @package.Annotation; repeatable.
+            --env Pass [a variable](configuration.md#environment-and-input) to the program; can be repeated.
             --event What to [sample](flame-graphs.md#sampled-with-the-jit-at-work). Default: cpu.
             --exact Require [identical counts](not-exact.md#numbers-that-vary) in all JVMs.
+            --flight-recorder Prefer [Flight Recorder](flame-graphs.md#sampled-with-the-jit-at-work).
+            --follow With --inside: also count [work handed over](reading-results.md#work-handed-over).
+            --hot Mark a [hot method](hot-methods.md); can be repeated.
             --include Copy [files that Git ignores](compare.md#which-files-are-used); can be repeated.
             --jobs How many scenarios to [measure in parallel](configuration.md#parallel-scenarios).
             --json Write the result as JSON.
@@ -49,9 +55,11 @@ final class ReferenceTablesTest {
             --lines Whether to [measure source lines](lines.md#when-lines-are-measured).
             --markdown Write the result as Markdown.
             --prove [Prove](not-exact.md#proof) that the counts are exact.
+            --ratchet [Exit with code 5](commands.md#exit-codes) as a reminder to save the baseline.
             --ready With --load: [what to wait for](configuration.md#a-service).
             --require-checked Require every changed method to be [checked](suite-rules.md#what-was-checked).
             --save-baseline Save the costs as this baseline.
+            --shard Compare one [shard](shards.md), such as 2/8.
             --sizes Measure at these [sizes](sizes.md).
             --strict Use [the strict gate](suite-rules.md#the-strict-gate).
             --timed Also [time the program](timing.md) with the full JIT.

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What moves counts from JVM to JVM and cannot be fixed is not exact, and method and cause are named. */
 final class UnfixedIT {
-    private static final Path PAGE = Path.of("..", "docs", "reference", "not-exact.md");
+    private static final Path TABLE = Path.of("..", "docs", "results", "data", "unfixed-sources.tsv");
     private static final String CLASSES =
             Path.of("target", "test-classes").toAbsolutePath().toString();
     private static final String PROGRAM = UnfixedProgram.class.getName();
@@ -28,9 +28,9 @@ final class UnfixedIT {
     private Path folder;
 
     @Test
-    void thePageHasEachKind() throws Exception {
+    void theTableHasEachKind() throws Exception {
         String table = Stream.of(UnfixedKind.values()).map(UnfixedKind::row).collect(Collectors.joining());
-        assertThat(Files.readString(PAGE)).contains(table);
+        assertThat(Files.readString(TABLE)).contains(table);
     }
 
     @Tag("ci")

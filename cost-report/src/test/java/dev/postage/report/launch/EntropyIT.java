@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each source of nondeterminism changes the counts in an ordinary JVM, and is fixed in the JVMs that Postage starts. */
 final class EntropyIT {
-    private static final Path PAGE = Path.of("..", "docs", "design", "evidence.md");
+    private static final Path TABLE = Path.of("..", "docs", "results", "data", "nondeterminism.tsv");
 
     private final Cleanup cleanup = new Cleanup();
 
@@ -33,9 +33,9 @@ final class EntropyIT {
     }
 
     @Test
-    void thePageHasEachKind() throws Exception {
+    void theTableHasEachKind() throws Exception {
         String table = Stream.of(Kind.values()).map(Kind::row).collect(Collectors.joining());
-        assertThat(Files.readString(PAGE)).contains(table);
+        assertThat(Files.readString(TABLE)).contains(table);
     }
 
     @Tag("ci")

@@ -46,7 +46,7 @@ public enum UnfixedKind {
 
     /** A row of the table for readers. */
     public String row() {
-        return "| %s | %s |%n".formatted(what, cause);
+        return what.replace("`", "") + "\t" + cause + "\n";
     }
 
     static List<String> names() {
