@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param method its stable key
  * @param costs those that fail, and the most telling of the others, the worst first
  * @param affected the names of the changed methods that the base's tests ran on its path, and its own if it may call
- *     changed code
+ *     changed code. That has a descriptor unless any overload can check it
  * @param checked those names that a compared test has covered, its own if any did
  */
 public record HotMethod(
@@ -196,7 +196,22 @@ public record HotMethod(
 
     /** Those of a report; none unless it compares two commits. */
     public static List<HotMethod> in(ReportDocument report) {
-        return report.upgrade().map(Upgrade::hotMethods).orElse(List.of());
+        List<HotMethod> all = report.upgrade().map(Upgrade::hotMethods).orElse(List.of());
+        return all.stream().map(method -> method.beside(all)).toList();
+    }
+
+    /** A name without a descriptor is checked by any overload. */
+    private HotMethod beside(List<HotMethod> all) {
+        String name = method.qualifiedName();
+        boolean byOverload = all.stream()
+                .anyMatch(other -> other.method.qualifiedName().equals(name) && other.checked.contains(name));
+        return byOverload && !checked.contains(name)
+                ? new HotMethod(
+                        method,
+                        costs,
+                        affected,
+                        Stream.concat(checked.stream(), Stream.of(name)).toList())
+                : this;
     }
 
     /** Adds up what two shards have found. */

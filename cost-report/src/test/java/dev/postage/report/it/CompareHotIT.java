@@ -33,6 +33,7 @@ final class CompareHotIT {
                     spin(100);
                     [[|spin(20);]]
                 }
+                public static void route(String untested) { route(0); }
                 static void spin(int n) { while (n-- > 0) {} }
                 public static final BlockingQueue<CountDownLatch> INBOX = new LinkedBlockingQueue<>();
                 static {
@@ -85,7 +86,7 @@ final class CompareHotIT {
                         "Broker.decode costs more for each call in BrokerTest.publishes: objects 1 -> 2",
                         "Added by Broker.payload(Broker.java:9)",
                         "instructions 407 -> 493. Added by Broker.route(Broker.java:16), which calls Broker.spin.",
-                        "3 hot methods: 2 fail, 1 not reached");
+                        "4 hot methods: 2 fail, 1 not called, 1 not reached");
         assertThat(ChangedMethod.in(report))
                 .filteredOn(ChangedMethod::takesNewLock)
                 .singleElement()
@@ -96,8 +97,8 @@ final class CompareHotIT {
     @Test
     void countShowsWhatEachCosts() throws Exception {
         assertThat(broker().postage("count", "--hot", "Broker#payload").ends(0).out())
-                .containsPattern("Broker.payload +BrokerTest.publishes +1 +7 +2 ")
-                .containsPattern("Broker.stamp +BrokerTest.pings +40 +407 +0 ");
+                .containsPattern("Broker.payload +1 +7 +2 +\\d+ +BrokerTest.publishes")
+                .containsPattern("Broker.stamp +40 +407 +0 +0 +BrokerTest.pings");
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class ThroughputPage {
                 """);
         List<Results> sorted = all.stream().sorted(BY_BROKER_AND_DATE).toList();
         sorted.forEach(page::summary);
-        // docs/results/summarise cuts the page at this heading.
+        // ResultsTest cuts the page at this heading.
         page.out.append("\n## All figures\n");
         sorted.forEach(page::figures);
         return page.out.toString();

@@ -43,10 +43,10 @@ record HotSummary(SuiteComparison comparison, Map<HotSamples.Place, JudgedSample
                 editedAmong(own.stream().map(each -> each.sample().earlier().keySet()), path);
         String name = path.method().qualifiedName();
         if (path.mayCallChange(comparison.edits(), comparison.hot().otherLibraries())) {
-            affected.add(name);
+            affected.add(path.byName() ? name : name + path.method().descriptor());
         }
         if (!own.isEmpty() || (isNew(path, atBase) && !costs.isEmpty())) {
-            checked.add(name);
+            checked.addAll(List.of(name, name + path.method().descriptor()));
         }
         return HotMethod.of(path.method(), costs.stream(), affected, checked);
     }

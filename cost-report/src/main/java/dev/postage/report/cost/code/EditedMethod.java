@@ -3,6 +3,7 @@ package dev.postage.report.cost.code;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -33,16 +33,38 @@ public record EditedMethod(
         Set<String> kept,
         List<MethodNode> code,
         boolean onlyInserts) {
-    /** Its first changed line with an instruction that allocates. */
-    public Optional<Integer> allocatingLine() {
-        return changedLineWith(each -> each instanceof InvokeDynamicInsnNode
-                || Set.of(Opcodes.NEW, Opcodes.NEWARRAY, Opcodes.ANEWARRAY, Opcodes.MULTIANEWARRAY)
-                        .contains(each.getOpcode()));
+    /** Its first changed line that allocates an array. */
+    public Optional<Integer> lineWithNewArray() {
+        return changedLineWith(each -> Set.of(Opcodes.NEWARRAY, Opcodes.ANEWARRAY, Opcodes.MULTIANEWARRAY)
+                .contains(each.getOpcode()));
     }
 
     /** Its first changed line with a condition or a loop. */
     public Optional<Integer> branchingLine() {
         return changedLineWith(each -> each instanceof JumpInsnNode);
+    }
+
+    /** Its first changed line on which a loop begins. */
+    public Optional<Integer> loopLine() {
+        Set<AbstractInsnNode> heads = new HashSet<>();
+        code.forEach(method -> method.instructions.forEach(each -> {
+            if (each instanceof JumpInsnNode jump
+                    && method.instructions.indexOf(jump.label) < method.instructions.indexOf(jump)) {
+                AbstractInsnNode head = jump.label;
+                while (head.getOpcode() < 0) {
+                    head = head.getNext();
+                }
+                heads.add(head);
+            }
+        }));
+        return changedLineWith(heads::contains);
+    }
+
+    /** Whether a changed line assigns a field. */
+    public boolean assignsFieldAt(int line) {
+        return changedLineWith(each -> (each.getOpcode() == Opcodes.PUTFIELD || each.getOpcode() == Opcodes.PUTSTATIC)
+                        && ValueFlow.siteOf(each).line() == line)
+                .isPresent();
     }
 
     /** Its first changed line that enters a monitor. */

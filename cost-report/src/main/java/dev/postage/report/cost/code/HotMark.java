@@ -1,9 +1,12 @@
 package dev.postage.report.cost.code;
 
 import dev.postage.report.files.SourceSyntax;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,7 +30,14 @@ public record HotMark(String path, String source, int position) {
     private static final Pattern HEAD = Pattern.compile("([^;={}()]*?)(`[^`]+`|[\\p{L}\\p{N}_$]++)\\s*+\\(");
 
     /** What may follow the parameters of a method with code. A Kotlin declaration does not end with a semicolon. */
-    private static final Pattern BODY = Pattern.compile("(?![^{=]*\\b(fun|va[lr])\\s)[^;{}=]*+[{=]");
+    private static final Pattern BODY =
+            Pattern.compile("(?![^{=]*\\b(fun|va[lr]|object|class|interface|init)\\s)[^;{}=]*+[{=]");
+
+    /** A closing brace, or the text up to the next opening one or the end of a statement. */
+    private static final Pattern BRACE = Pattern.compile("}|[^{};]++\\{?|\\{");
+
+    private static final Pattern TYPE = Pattern.compile(
+            "\\b(?:class|interface|enum|record|object)\\s+(\\w+)|\\b([A-Z][A-Z_0-9]+)\\s*(?:\\(.*\\)\\s*)?\\{");
 
     private static final Pattern NO_METHOD = Pattern.compile(
             "\\b(class|interface|enum|record|object|val|var|return|new|throw|else|assert)\\s|->|^[\\w.\\s]*\\.\\s*$");
@@ -48,10 +58,23 @@ public record HotMark(String path, String source, int position) {
     /**
      * The declaration that a mark belongs to.
      *
+     * @param types the names of the types and enum constants around it, the outermost first
      * @param name as in a class file
      * @param signature from the name to the end of the parameters
      */
-    record Declaration(String name, String signature, boolean hasBody) {}
+    record Declaration(List<String> types, String name, String signature, boolean hasBody) {
+        /** Counts the commas outside brackets of any kind. */
+        int parameters() {
+            String list = signature.substring(signature.indexOf('(') + 1).replace("->", "");
+            for (String shorter = ""; !shorter.equals(list); ) {
+                shorter = list;
+                list = list.replaceAll("<[^<>]*>|\\([^()]*\\)", "");
+            }
+            return (int) Stream.of(list.split("[,)]", 0))
+                    .filter(each -> !each.isBlank())
+                    .count();
+        }
+    }
 
     /** Empty if anything but a method follows. */
     Optional<Declaration> declaration() {
@@ -62,18 +85,30 @@ public record HotMark(String path, String source, int position) {
         }
         String name = head.group(2).replace("`", "");
         boolean constructor = name.equals("constructor")
-                || Pattern.compile("\\b(class|enum|record)\\s+" + Pattern.quote(name) + "\\b")
-                        .matcher(code)
-                        .find();
+                || (typesAround(code).contains(name) && !head.group(1).contains("fun "));
         if (head.group(1).isBlank() && !constructor) {
             return Optional.empty();
         }
         int end = afterParentheses(code, head.end() - 1);
         boolean hasBody = BODY.matcher(code).region(end, code.length()).lookingAt();
         return Optional.of(new Declaration(
+                typesAround(code),
                 constructor ? "<init>" : name,
                 code.substring(head.start(2), end).replaceAll("\\s+", " "),
                 hasBody));
+    }
+
+    private List<String> typesAround(String code) {
+        Deque<String> open = new ArrayDeque<>();
+        BRACE.matcher(code).region(0, position).results().forEach(brace -> {
+            if (brace.group().equals("}")) {
+                open.pollLast();
+            } else if (brace.group().endsWith("{")) {
+                Matcher type = TYPE.matcher(brace.group());
+                open.addLast(type.find() ? Objects.requireNonNullElse(type.group(1), type.group(2)) : "");
+            }
+        });
+        return List.copyOf(open);
     }
 
     private static String withoutAnnotations(String code) {
@@ -104,7 +139,7 @@ public record HotMark(String path, String source, int position) {
                         .collect(Collectors.joining("\\s+")))
                 .flatMap(signature -> Pattern.compile(signature).matcher(code).results())
                 .map(found -> new HotMark(path, other, lineStart(other, found.start())))
-                .filter(mark -> mark.declaration().isPresent())
+                .filter(mark -> mark.declaration().equals(declaration()))
                 .findFirst();
     }
 

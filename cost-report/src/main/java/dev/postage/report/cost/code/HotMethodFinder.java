@@ -4,6 +4,7 @@ import dev.postage.report.files.Spelling;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,14 +14,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Finds the methods of the main code that marks and names make hot. Not thread-safe. */
 public final class HotMethodFinder {
     private final List<CompiledClass> classes;
     private final MainCode code;
-    private final Set<MainCode.Method> found = new LinkedHashSet<>();
+    private final Set<MainCode.Method> marked = new LinkedHashSet<>();
+    private final Set<MainCode.Method> named = new LinkedHashSet<>();
     private final List<HotMark> marks = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
@@ -33,7 +37,7 @@ public final class HotMethodFinder {
     public void add(HotMark mark) {
         marks.add(mark);
         List<MainCode.Method> methods = methodsAt(mark);
-        found.addAll(methods);
+        marked.addAll(methods);
         boolean built =
                 classes.stream().anyMatch(mark::isSourceOf) || mark.path().matches("(.*/)?src/\\w*[Tt]est.*");
         if (methods.isEmpty() && (built || mark.declaration().isEmpty())) {
@@ -56,7 +60,7 @@ public final class HotMethodFinder {
         }
         List<MainCode.Method> same = mark.movedTo(today).map(this::methodsAt).orElse(List.of());
         List<MainCode.Method> methods = same.isEmpty() ? successorsOf(mark, successors) : same;
-        found.addAll(methods);
+        marked.addAll(methods);
         if (methods.isEmpty()
                 && !today.equals(mark.source())
                 && namesakes(mark).findAny().isEmpty()) {
@@ -65,11 +69,14 @@ public final class HotMethodFinder {
         }
     }
 
-    /** Today's marks on methods of the same name, in the same file. */
+    /** Today's marks on methods of the same name, in the same class. */
     private Stream<HotMark> namesakes(HotMark mark) {
         return marks.stream()
                 .filter(other -> other.path().equals(mark.path()))
-                .filter(other -> nameOf(other).equals(nameOf(mark)));
+                .filter(other -> nameOf(other).equals(nameOf(mark))
+                        && other.declaration()
+                                .map(HotMark.Declaration::types)
+                                .equals(mark.declaration().map(HotMark.Declaration::types)));
     }
 
     /** Its declaration has changed, so an overload is only spared if today's marks tell them apart. */
@@ -100,7 +107,7 @@ public final class HotMethodFinder {
                 .filter(method -> hasName(method.node().name, parts[1]))
                 .flatMap(this::withCode)
                 .toList();
-        found.addAll(methods);
+        named.addAll(methods);
         return !methods.isEmpty();
     }
 
@@ -135,18 +142,27 @@ public final class HotMethodFinder {
     /** Overloads are told apart by their lines. A method without code has none, but stands for its implementations. */
     private List<MainCode.Method> methodsAt(HotMark mark) {
         if (mark.declaration().filter(HotMark.Declaration::hasBody).isEmpty()) {
-            return named(mark)
-                    .filter(MainCode.Method::isAbstract)
-                    .flatMap(this::withCode)
-                    .toList();
+            return abstractMethodsAt(mark).flatMap(this::withCode).toList();
         }
         int line = mark.line();
         return named(mark)
                 .filter(method -> method.firstLineFrom(line).isPresent())
-                .min(Comparator.comparingInt(
-                        method -> method.firstLineFrom(line).orElseThrow()))
+                // Kotlin names a local function after the one around it
+                .min(Comparator.comparing((MainCode.Method method) -> method.isLocalFunction())
+                        .thenComparingInt(method -> method.firstLineFrom(line).orElseThrow()))
                 .stream()
                 .toList();
+    }
+
+    /** The overloads with as many parameters, or else all: Kotlin adds some of its own. */
+    private Stream<MainCode.Method> abstractMethodsAt(HotMark mark) {
+        List<MainCode.Method> all =
+                named(mark).filter(MainCode.Method::isAbstract).toList();
+        List<MainCode.Method> alike = all.stream()
+                .filter(method -> Type.getArgumentCount(method.node().desc)
+                        == mark.declaration().orElseThrow().parameters())
+                .toList();
+        return (alike.isEmpty() ? all : alike).stream();
     }
 
     private Stream<MainCode.Method> named(HotMark mark) {
@@ -196,8 +212,13 @@ public final class HotMethodFinder {
 
     /** The methods so far, sorted by name. */
     public List<HotPath> paths() {
-        Map<MethodKey, HotPath> paths = new TreeMap<>();
-        found.forEach(method -> paths.computeIfAbsent(method.key(), key -> HotPath.from(method, code)));
-        return List.copyOf(paths.values());
+        // anonymous classes share their keys
+        return Stream.concat(marked.stream(), named.stream())
+                .distinct()
+                .collect(Collectors.groupingBy(MainCode.Method::key, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(methods -> HotPath.from(methods, code, Collections.disjoint(methods, marked)))
+                .toList();
     }
 }

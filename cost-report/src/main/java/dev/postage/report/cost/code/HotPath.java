@@ -11,18 +11,21 @@ import java.util.stream.Collectors;
  *
  * @param reach the methods of the main code, including itself
  * @param usesLibraries whether any of them calls a class outside the project and the JDK
+ * @param byName whether it is only hot with all its overloads, so that a test of any of them will do
  */
-public record HotPath(MethodKey method, Set<MethodKey> reach, boolean usesLibraries) {
+public record HotPath(MethodKey method, Set<MethodKey> reach, boolean usesLibraries, boolean byName) {
 
-    static HotPath from(MainCode.Method start, MainCode code) {
-        Set<MainCode.Method> reached = ValueFlow.closure(List.of(start), code::calleesOf);
+    /** @param start methods that have the same key */
+    static HotPath from(List<MainCode.Method> start, MainCode code, boolean byName) {
+        Set<MainCode.Method> reached = ValueFlow.closure(start, code::calleesOf);
         return new HotPath(
-                start.key(),
+                start.get(0).key(),
                 reached.stream().map(MainCode.Method::key).collect(Collectors.toSet()),
                 reached.stream()
                         .flatMap(MainCode.Method::targets)
                         .map(MainCode.Target::owner)
-                        .anyMatch(owner -> !code.has(owner) && !owner.startsWith("java/") && !owner.startsWith("[")));
+                        .anyMatch(owner -> !code.has(owner) && !owner.startsWith("java/") && !owner.startsWith("[")),
+                byName);
     }
 
     /** Whether it may call an edited method or an upgraded library. */

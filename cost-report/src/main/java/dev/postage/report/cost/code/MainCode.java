@@ -57,6 +57,10 @@ public final class MainCode {
             return SourceNames.stable(new MethodKey(type.name.replace('/', '.'), node.name, node.desc));
         }
 
+        boolean isLocalFunction() {
+            return node.name.contains("$") && (node.access & Opcodes.ACC_PRIVATE) != 0;
+        }
+
         boolean isAbstract() {
             return (node.access & Opcodes.ACC_ABSTRACT) != 0;
         }

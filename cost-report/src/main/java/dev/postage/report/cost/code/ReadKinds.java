@@ -13,8 +13,8 @@ import org.objectweb.asm.tree.LdcInsnNode;
 record ReadKinds(MainCode code) {
     private static final Pattern QUERY = Pattern.compile("(?is)(/\\*.*?\\*/|[\\s(])*(select|with|values)\\b.*");
     private static final Pattern NEW_KEY = Pattern.compile("(?i)nextval|next value for|last_insert_id|currval");
-    private static final Pattern LAZY = Pattern.compile(
-            "(java\\.(util|lang)|kotlin|org\\.hibernate\\.collection|.*\\.indirection)\\..*"
+    private static final Pattern LAZY =
+            Pattern.compile("(java\\.(util|lang)|kotlin|org\\.hibernate\\.collection|.*\\.indirection)\\..*"
                     + "|.*(\\$HibernateProxy|_jvst|_hibernate_read).*");
 
     /** A batch is the remedy, and a reference loads nothing. */

@@ -6,6 +6,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.cause.CostPerCall;
 import dev.postage.report.verdict.cause.Shares;
@@ -37,7 +38,8 @@ public final class DoublingRule {
                     + " times as much, by at least " + MIN_INSTRUCTIONS + " instructions, " + MIN_OBJECTS
                     + " objects, one query or one row for each call.",
             it -> !it.rule().tookOverWork(it.method(), it.metric())
-                    && !it.rule().isDueToCallee(it.method(), it.metric()));
+                    && !it.rule().isDueToCallee(it.method(), it.metric())
+                    && !it.rule().isUpstream(it.method(), it.metric()));
 
     public static final Rule<Locking> NEW_LOCK = new Rule<>(
             "new lock",
@@ -173,6 +175,17 @@ public final class DoublingRule {
                         && metricOf(callee).isPresent()
                         && !tookOverWork(callee, metric)
                         && isMostOf(growth(callee, metric), growth(method, metric)));
+    }
+
+    /** An operator of a stream or a flow runs all those after it, through its library, and so has their growth. */
+    private boolean isUpstream(MethodKey method, MetricId metric) {
+        long cost = work.after(method).total().instructions();
+        return SourceNames.isAnonymous(method.className())
+                && work.before().keySet().stream()
+                        .filter(other -> work.after(other).total().instructions() < cost)
+                        .anyMatch(other -> isMostOf(growth(other, metric), growth(method, metric))
+                                && isMostOf(growth(method, metric), growth(other, metric))
+                                && metricOf(other).isPresent());
     }
 
     private long growth(MethodKey method, MetricId metric) {

@@ -9,6 +9,7 @@ import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.cause.BaseCommit;
@@ -21,8 +22,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the changed line or library that has added to one metric of a {@link HotSample}. */
@@ -33,7 +37,8 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         List<EditedMethod> grown = sample.later().keySet().stream()
                 .sorted()
                 .flatMap(key -> Stream.ofNullable(edits.methods().get(key)))
-                .filter(method -> sample.growth(method.key(), metric) > 0)
+                .filter(method ->
+                        sample.growth(method.key(), metric) > 0 && (isOnPath(method) || matchesGrowth(method)))
                 .toList();
         return innermost(grown.stream().filter(method -> accounts(shareOfEdit(method))))
                 .map(this::causeIn)
@@ -57,6 +62,14 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         return sample.path().reach().contains(method.key());
     }
 
+    /** The class files do not show every call. A method that has added just as much has probably run inside it. */
+    private boolean matchesGrowth(EditedMethod method) {
+        double added = sample.growth(Metric.INSTRUCTIONS);
+        return sample.before(method.key()).calls() > 0
+                && 100 * Math.abs(sample.growth(method.key(), Metric.INSTRUCTIONS) - added)
+                        <= NoiseThresholds.JITTER_PERCENT * Math.abs(added);
+    }
+
     /** Several edits may account for the growth together. */
     private Optional<HotCause> largestOnPath(List<EditedMethod> grown) {
         List<EditedMethod> onPath = grown.stream().filter(this::isOnPath).toList();
@@ -74,7 +87,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         return changes.code().stream()
                 .filter(change -> change.kind() == CodeChange.Kind.LIBRARY && growth.applyAsDouble(change) > 0)
                 .max(Comparator.comparingDouble(growth))
-                .map(jar -> new HotCause(jar, /* measured= */ true, ""));
+                .map(jar -> HotCause.whole(jar, /* measured= */ true));
     }
 
     private Optional<HotCause> likeliest() {
@@ -82,12 +95,16 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 .filter(JudgedTest::comparesOwnCost)
                 .map(row -> new Suspects(changes).of(OwnGrowth.of(row), /* remote= */ false))
                 .orElseGet(() -> changes.code().stream()
-                        .filter(change -> !change.ofTests())
+                        .filter(change -> !change.ofTests()
+                                && (change.kind() != CodeChange.Kind.LIBRARY
+                                        || sample.path().usesLibraries()))
                         .toList());
-        // an edit on the path has been measured, and has not grown by enough
+        // the methods that ran have been measured, and have not grown by enough
         return suspects.stream()
-                .min(Comparator.comparing(change -> sample.path().reach().contains(SourceNames.stable(change.key()))))
-                .map(change -> new HotCause(change, /* measured= */ false, ""));
+                .min(Comparator.comparing((CodeChange change) -> change.kind() != CodeChange.Kind.LIBRARY)
+                        .thenComparing(change -> !change.key().name().startsWith("<"))
+                        .thenComparing(change -> sample.path().reach().contains(SourceNames.stable(change.key()))))
+                .map(change -> HotCause.whole(change, /* measured= */ false));
     }
 
     /** The most of a method's growth that its edit can have added. */
@@ -100,25 +117,32 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         return steers ? growth : Math.min(growth, onLines);
     }
 
-    /** Only calls are measured by line, so the method's own work goes to the line that looks like it. */
-    private Map<Integer, Double> byChangedLine(EditedMethod method) {
+    /** Only calls are measured by line, so the method's own work goes to the changed line that looks like it. */
+    private Map<Integer, Double> byLine(EditedMethod method) {
         Map<Integer, Double> lines = new TreeMap<>();
-        double own = metric.of(sample.after(method.key()).total());
-        for (Map.Entry<SourceSite, Counts> site : sitesOf(method).entrySet()) {
-            double cost = metric.of(site.getValue());
-            own -= cost;
-            if (method.changedLines().contains(site.getKey().line())) {
-                lines.merge(site.getKey().line(), cost, Double::sum);
-            }
-        }
-        double added = own - ownBefore(method);
-        lineOfOwnWork(method).filter(any -> added > 0).ifPresent(line -> lines.merge(line, added, Double::sum));
+        sitesOf(method).forEach((site, cost) -> lines.merge(site.line(), (double) metric.of(cost), Double::sum));
+        double own = metric.of(sample.after(method.key()).total())
+                - lines.values().stream().mapToDouble(it -> it).sum()
+                - ownBefore(method);
+        lineOfOwnWork(method).filter(any -> own > 0).ifPresent(line -> lines.merge(line, own, Double::sum));
         return lines;
     }
 
+    private Map<Integer, Double> byChangedLine(EditedMethod method) {
+        Map<Integer, Double> lines = byLine(method);
+        lines.keySet()
+                .removeIf(line -> !method.changedLines().contains(line)
+                        && line != method.change().line());
+        return lines;
+    }
+
+    /** An object is allocated before its constructor is called, so that call stands for it. */
     private Map<SourceSite, Counts> sitesOf(EditedMethod method) {
         Map<SourceSite, Counts> sites = new HashMap<>(sample.after(method.key()).sites());
-        sites.replaceAll((site, cost) -> new MethodCost(cost, Map.of()).betweenCommits());
+        sites.replaceAll((site, cost) -> {
+            long created = site.callee().endsWith("#<init>") ? cost.extra(MethodCost.ENTRIES) : 0;
+            return new MethodCost(cost.plus(new Counts(0, created, 0)), Map.of()).betweenCommits();
+        });
         return sites;
     }
 
@@ -135,20 +159,16 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
     private Optional<Integer> lineOfOwnWork(EditedMethod method) {
         Optional<Integer> first = Optional.of(method.change().line());
         if (metric == Metric.INSTRUCTIONS) {
-            return method.branchingLine().or(() -> first);
+            return method.loopLine().or(method::branchingLine).or(() -> first);
         }
         return metric instanceof Metric
-                ? method.allocatingLine()
+                ? method.lineWithNewArray()
                 : method.lockingLine().or(() -> first);
     }
 
     private HotCause causeIn(EditedMethod method) {
         CodeChange whole = method.change();
-        int line = byChangedLine(method).entrySet().stream()
-                .filter(each -> each.getValue() > 0)
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse(whole.line());
+        int line = lineOf(method).orElse(whole.line());
         CodeChange atLine = new CodeChange(
                 whole.kind(),
                 whole.key(),
@@ -158,20 +178,41 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 whole.callsMore(),
                 whole.redirect(),
                 whole.costBefore());
-        return new HotCause(atLine, /* measured= */ true, actionAt(method, line));
+        return new HotCause(atLine, /* measured= */ true, actionAt(method, line), method.assignsFieldAt(line));
     }
 
-    /** An object is allocated before its constructor is called, so that call stands for it. */
+    /**
+     * A changed line costs its old work too, so one with a new call comes first, and then the one that costs about what
+     * was added. If the edit has only let old lines run, it is one of those.
+     */
+    private Optional<Integer> lineOf(EditedMethod method) {
+        double growth = sample.growth(method.key(), metric);
+        Map<Integer, Double> all = byLine(method);
+        Set<Integer> changed = byChangedLine(method).keySet();
+        Set<Integer> withNewCall = edits.changes().stream()
+                .filter(change -> change.callsMore()
+                        && change.key().className().equals(method.change().key().className()))
+                .map(CodeChange::line)
+                .collect(Collectors.toSet());
+        boolean onChangedLines =
+                Shares.accountsFor(changed.stream().mapToDouble(all::get).sum(), growth);
+        return all.keySet().stream()
+                .filter(line -> changed.contains(line)
+                        ? all.get(line) > 0
+                        : !onChangedLines
+                                && Shares.accountsFor(all.get(line), growth)
+                                && Shares.accountsFor(growth, all.get(line)))
+                .min(Comparator.comparing((Integer line) -> !Shares.accountsFor(all.get(line), growth))
+                        .thenComparing(line -> !withNewCall.contains(line))
+                        .thenComparingDouble(line -> Math.abs(all.get(line) - growth)));
+    }
+
     private String actionAt(EditedMethod method, int line) {
         Map<SourceSite, Counts> sites = sitesOf(method);
-        ToDoubleFunction<SourceSite> weight = site -> metric.of(sites.get(site))
-                + (metric == Metric.BLOCKS && site.callee().endsWith("<init>")
-                        ? sites.get(site).extra(MethodCost.ENTRIES)
-                        : 0);
+        ToLongFunction<SourceSite> cost = site -> metric.of(sites.get(site));
         return sites.keySet().stream()
-                .filter(site -> site.line() == line && method.changedLines().contains(line))
-                .filter(site -> accounts(weight.applyAsDouble(site)))
-                .max(Comparator.comparingDouble(weight).thenComparing(SourceSite::callee))
+                .filter(site -> site.line() == line && accounts((double) cost.applyAsLong(site)))
+                .max(Comparator.comparingLong(cost).thenComparing(SourceSite::callee))
                 .map(Actions::describeCall)
                 .orElse("");
     }

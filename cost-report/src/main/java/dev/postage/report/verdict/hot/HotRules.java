@@ -5,12 +5,13 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Severity;
-import dev.postage.report.verdict.account.DoublingRule;
 import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +24,30 @@ public final class HotRules {
     /** Growth is no chance if it is this many times the difference between two runs of one commit. */
     private static final int SPREADS = 2;
 
+    /** A thread that has to wait for a lock or a queue allocates a node. */
+    private static final int STRAY_OBJECTS = 2;
+
+    static final Rule<Growth> FEW_STRAYS = new Rule<>(
+            "stray objects",
+            "Where timing matters, all its calls in a test may together allocate " + STRAY_OBJECTS + " more objects.",
+            it -> it.sample.dependsOnTiming()
+                    && it.metric() == Metric.BLOCKS
+                    && it.sample.growth(Metric.BLOCKS) <= STRAY_OBJECTS);
+
     static final Rule<Growth> HOT_METHOD = new Rule<>(
             "hot method",
             "A call of a hot method fails in any test if a change makes it break a scenario's default limit on"
                     + " instructions, objects, bytes or shared locks.",
-            it -> it.cause.isPresent() && (it.metric() instanceof Metric || it.takesMoreLocks()));
+            it -> it.cause.isPresent());
+
+    static final Rule<Growth> FIRST_USE = new Rule<>(
+            "first use",
+            "A line that fills a field may add fewer than one object in " + NoiseThresholds.RARE_EVENT_DIVISOR
+                    + " calls.",
+            it -> it.metric() == Metric.BLOCKS
+                    && it.cause.filter(HotCause::assignsField).isPresent()
+                    && NoiseThresholds.RARE_EVENT_DIVISOR * it.sample.growth(Metric.BLOCKS)
+                            < it.sample.after().calls());
 
     static final Rule<Growth> OTHER_MIX = new Rule<>(
             "other mix",
@@ -37,10 +57,12 @@ public final class HotRules {
 
     static final Rule<Growth> HOT_THREAD = new Rule<>(
             "hot thread",
-            "Where timing matters, its growth only fails if the changed lines or a changed library account for it, or"
+            "Where timing matters, its growth only fails if the changed lines account for it, if it uses a changed library, or"
                     + " if it breaks the wide limit of a test.",
             it -> it.sample.dependsOnTiming()
-                    && it.cause.filter(HotCause::measured).isEmpty()
+                    && it.cause
+                            .filter(cause -> cause.measured() || cause.change().kind() == CodeChange.Kind.LIBRARY)
+                            .isEmpty()
                     && !breaksWideLimit(it));
 
     static final Rule<Runs> NOT_REPEATED = new Rule<>(
@@ -50,17 +72,13 @@ public final class HotRules {
             HotRules::mayBeChance);
 
     /** In the order in which they are applied. */
-    public static final List<Rule<?>> ALL = List.of(HOT_METHOD, OTHER_MIX, HOT_THREAD, NOT_REPEATED);
+    public static final List<Rule<?>> ALL =
+            List.of(HOT_METHOD, FEW_STRAYS, FIRST_USE, OTHER_MIX, HOT_THREAD, NOT_REPEATED);
 
     /** A broken limit of a sample. */
     record Growth(HotSample sample, LimitCheck check, Optional<HotCause> cause) {
         MetricId metric() {
             return check.limit().measure().id();
-        }
-
-        /** Otherwise an old lock may merely have been found shared, because other tests ran first. */
-        private boolean takesMoreLocks() {
-            return DoublingRule.NEW_LOCK.appliesTo(new DoublingRule.Locking(sample.before(), sample.after()));
         }
     }
 

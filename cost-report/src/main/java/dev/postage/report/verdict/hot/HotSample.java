@@ -64,12 +64,16 @@ public record HotSample(
         Amount old = new Amount(metric.of(before().total()), before().calls());
         Amount now = new Amount(metric.of(after().total()), after().calls());
         Allowance allowed = Allowance.of((Bound.Growth) limit.bound(), old);
+        // an old lock may merely have been found shared, because other tests ran first
+        boolean held = metric instanceof Metric
+                ? allowed.permits(now)
+                : !DoublingRule.NEW_LOCK.appliesTo(new DoublingRule.Locking(before(), after()));
         return new LimitCheck(
                 limit,
                 now,
                 Optional.of(old),
                 Optional.of(allowed),
-                allowed.permits(now) ? LimitCheck.Outcome.HELD : LimitCheck.Outcome.BROKEN);
+                held ? LimitCheck.Outcome.HELD : LimitCheck.Outcome.BROKEN);
     }
 
     /** What all calls of a method have added, beyond what so many calls cost before. */

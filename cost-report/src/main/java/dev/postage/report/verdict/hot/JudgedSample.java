@@ -32,7 +32,9 @@ public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<S
                         sample,
                         check,
                         new HotBlame(sample, check.limit().measure().id(), edits, changes.get()).cause()))
-                .filter(HotRules.HOT_METHOD::appliesTo)
+                .filter(growth -> HotRules.HOT_METHOD.appliesTo(growth)
+                        && Rule.applying(List.of(HotRules.FEW_STRAYS, HotRules.FIRST_USE), growth)
+                                .isEmpty())
                 .collect(Collectors.partitioningBy(growth -> excuseOf(growth).isPresent()));
         List<HotRules.Growth> failing = byExcuse.get(false);
         return failing.isEmpty()

@@ -184,7 +184,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         return new HotPaths(
                 reach.stream()
                         .limit(1)
-                        .map(method -> new HotPath(method, Set.copyOf(reach), /* usesLibraries= */ true))
+                        .map(method ->
+                                new HotPath(method, Set.copyOf(reach), /* usesLibraries= */ true, /* byName= */ false))
                         .toList(),
                 script.getOrDefault("change", "").contains("jars"));
     }

@@ -15,13 +15,14 @@ import org.objectweb.asm.Opcodes;
  * One version of the main code: the class {@code Cart} with the methods {@code m0} to {@code m5}, and {@code Window},
  * which no test runs.
  *
- * @param changes {@code m0} has other instructions, {@code m0+} a new call, {@code m0?} a new line with only a call, and {@code -m0} is gone; {@code m6} is new;
+ * @param changes {@code m0} has other instructions, {@code m0+} a new call, {@code m0?} a new line with only a call,
+ *     {@code m0=} stores a new array, and {@code -m0} is gone; {@code m6} is new;
  *     {@code Cart} or {@code Window} has another declaration, and {@code @Cart} another mapping; {@code jars} are upgraded; {@code app.yml} is edited,
  *     {@code -app.yml} deleted and {@code ?app.yml} never read; {@code new.sql} is added
  */
 record ScriptedCode(Set<String> changes) {
     static ScriptedCode of(String changes) {
-        if (!changes.matches("( *(-?m[0-6][+?]?|Cart|@Cart|Window|jars|[-?]?app.yml|new.sql))* *")) {
+        if (!changes.matches("( *(-?m[0-6][+?=]?|Cart|@Cart|Window|jars|[-?]?app.yml|new.sql))* *")) {
             throw new IllegalArgumentException("unknown change in " + changes);
         }
         return new ScriptedCode(Set.of(changes.strip().split(" +", 0)));
@@ -43,8 +44,10 @@ record ScriptedCode(Set<String> changes) {
                         cart,
                         name,
                         changes.contains(name) ? "other " + name : name,
-                        changes.contains(name + "+"),
-                        changes.contains(name + "?"));
+                        changes.stream()
+                                .filter(each -> each.matches(name + "."))
+                                .findFirst()
+                                .orElse(""));
             }
         }
         return Map.of(
@@ -58,7 +61,7 @@ record ScriptedCode(Set<String> changes) {
         ClassWriter type = type(test.className(), test.sourceFile(), false);
         // classes of the same shape would look renamed
         type.visitField(0, test.name(), "I", null, null);
-        declare(type, "runs", test.name() + (test.is("edited") || test.is("recompiled")), false, false);
+        declare(type, "runs", test.name() + (test.is("edited") || test.is("recompiled")), "");
         return type.toByteArray();
     }
 
@@ -82,19 +85,24 @@ record ScriptedCode(Set<String> changes) {
         return type;
     }
 
-    private static void declare(ClassWriter type, String name, String constant, boolean calls, boolean checks) {
+    private static void declare(ClassWriter type, String name, String constant, String change) {
         MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, name, "()V", null, null);
         Label start = new Label();
         method.visitLabel(start);
         method.visitLineNumber(lineOf(name), start);
-        if (checks) {
+        if (change.endsWith("?")) {
             method.visitMethodInsn(Opcodes.INVOKESTATIC, "Text", "checkValue", "()V", false);
             Label next = new Label();
             method.visitLabel(next);
             method.visitLineNumber(99, next);
         }
         method.visitLdcInsn(constant);
-        if (calls) {
+        if (change.endsWith("=")) {
+            method.visitInsn(Opcodes.ICONST_1);
+            method.visitIntInsn(Opcodes.NEWARRAY, Opcodes.T_INT);
+            method.visitFieldInsn(Opcodes.PUTSTATIC, "Cart", "table", "[I");
+        }
+        if (change.endsWith("+")) {
             method.visitMethodInsn(Opcodes.INVOKESTATIC, "Text", "match", "()V", false);
         }
         method.visitInsn(Opcodes.RETURN);

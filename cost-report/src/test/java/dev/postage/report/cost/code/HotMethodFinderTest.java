@@ -122,6 +122,16 @@ final class HotMethodFinderTest {
     }
 
     @Test
+    void tellsADeletedMarkFromNamesakesInOtherClasses() {
+        String source =
+                "class A { class V3 {\nint unpack(int b) {}\nint pack(int b) {} }\nclass V5 {\n%s\nint pack(int b) {} } }";
+
+        assertThat(markIn(source.formatted("// postage:hot")).movedTo(source.formatted("")))
+                .map(HotMark::line)
+                .contains(6);
+    }
+
+    @Test
     void followsADeletedMarkToItsRenamedMethod() {
         HotMethodFinder finder = new HotMethodFinder(classes);
         finder.addEarlier(

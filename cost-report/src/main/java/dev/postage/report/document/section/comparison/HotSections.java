@@ -34,20 +34,24 @@ import java.util.stream.Stream;
 public final class HotSections {
     private static final String NOUN = "hot method";
     private static final int MAX_NAMED = 3;
+    private static final int TEST_WIDTH = 30;
 
     private HotSections() {}
 
     /** The failures, and then a row for each other hot method that the change has reached. */
     public static List<Section> of(ReportDocument report) {
         List<HotMethod> all = HotMethod.in(report);
-        Content failures =
-                new Content().series(NOUN, all.stream().filter(HotMethod::fails).toList(), HotSections::failure);
+        Content failures = new Content()
+                .series(
+                        NOUN,
+                        all.stream().filter(HotMethod::fails).toList(),
+                        method -> failure(method, nameAmong(all, method)));
         Table table = table();
         all.stream()
                 .filter(method -> method.isReached() && !method.fails())
                 .forEach(method -> method.costs().stream()
                         .limit(1)
-                        .forEach(cost -> addRow(table, method, cost, all).add(Cell.text(mark(method, cost)))));
+                        .forEach(cost -> addRow(table, method, cost, mark(method, cost), all)));
         Content others = table.rows().isEmpty() ? new Content() : new Content().add(table.withoutEmptyColumns());
         others.items(Tone.WARNING, excuses(all));
         // another shard's tests may well check them
@@ -56,7 +60,7 @@ public final class HotSections {
                     Tone.WARNING,
                     all.stream()
                             .filter(HotMethod::isUnchecked)
-                            .map(HotSections::gap)
+                            .map(method -> gap(method, nameAmong(all, method)))
                             .toList());
         }
         boolean opens = report.outcome() != ExitCode.LIMIT_BREACHED;
@@ -68,7 +72,7 @@ public final class HotSections {
     /** What each costs in a project's tests. */
     public static Section measured(List<HotMethod> methods, String title) {
         Table table = table();
-        methods.forEach(method -> method.costs().forEach(cost -> addRow(table, method, cost, methods)));
+        methods.forEach(method -> method.costs().forEach(cost -> addRow(table, method, cost, Text.EMPTY, methods)));
         Content content = table.rows().isEmpty() ? new Content() : new Content().add(table.withoutEmptyColumns());
         return content.items(
                         Tone.WARNING,
@@ -82,23 +86,30 @@ public final class HotSections {
     private static Table table() {
         Table table = Table.light().listing(NOUN);
         table.header()
-                .text(NOUN, "in")
+                .text(NOUN)
                 .numbers("calls", "instructions/call", "objects/call", "bytes/call")
-                .text("");
+                .text("", "in");
         return table;
     }
 
-    private static Table.Row addRow(Table table, HotMethod method, HotMethod.Cost cost, List<HotMethod> all) {
-        boolean overloaded =
-                all.stream().filter(other -> other.name().equals(method.name())).count() > 1;
-        return table.row()
-                .add(Cell.code(overloaded ? ShortNames.withoutPackage(MethodNames.of(method.method())) : method.name()))
-                .text(ShortNames.withoutPackage(cost.in()))
+    private static void addRow(Table table, HotMethod method, HotMethod.Cost cost, Text mark, List<HotMethod> all) {
+        String test = ShortNames.withoutPackage(cost.in());
+
+        table.row()
+                .add(Cell.code(nameAmong(all, method)))
                 .numbers(
                         bothSides(cost, side -> Numbers.whole(side.calls())),
                         bothSides(cost, side -> ChangedMethodWords.perCall(side.instructions(), side.calls())),
                         bothSides(cost, side -> ChangedMethodWords.perCall(side.objects(), side.calls())),
-                        bothSides(cost, side -> ChangedMethodWords.perCall(side.bytes(), side.calls())));
+                        bothSides(cost, side -> ChangedMethodWords.perCall(side.bytes(), side.calls())))
+                .add(Cell.text(mark))
+                .text(test.length() > TEST_WIDTH ? test.replaceFirst("^[\\w$]+\\.", "") : test);
+    }
+
+    private static String nameAmong(List<HotMethod> all, HotMethod method) {
+        boolean overloaded =
+                all.stream().filter(other -> other.name().equals(method.name())).count() > 1;
+        return overloaded ? ShortNames.withoutPackage(MethodNames.of(method.method())) : method.name();
     }
 
     private static String bothSides(HotMethod.Cost cost, Function<HotMethod.Totals, String> number) {
@@ -110,7 +121,7 @@ public final class HotSections {
 
     private static Text mark(HotMethod method, HotMethod.Cost cost) {
         if (cost.before().isEmpty()) {
-            return method.isUnchecked() ? Text.of("not compared").in(Tone.WARNING) : Text.of("new");
+            return Text.of("not compared").in(method.isUnchecked() ? Tone.WARNING : Tone.PLAIN);
         }
         return cost.rule().isEmpty()
                 ? Text.EMPTY
@@ -129,22 +140,22 @@ public final class HotSections {
                         + PlainText.abridged(names, "; ", MAX_NAMED, NOUN) + ".");
     }
 
-    private static String gap(HotMethod method) {
+    private static String gap(HotMethod method, String name) {
         List<String> missed = method.affected().stream()
-                .filter(name -> !method.checked().contains(name))
+                .filter(each -> !method.checked().contains(each))
                 .toList();
-        return "The hot method " + method.name() + " was NOT CHECKED: "
-                + (method.checked().isEmpty()
+        return "The hot method " + name + " was NOT CHECKED: "
+                + (method.costs().stream().allMatch(cost -> cost.before().isEmpty())
                         ? "it may call changed code, but no test calls it at both commits. Merge a test of it first."
                         : "no compared test runs "
                                 + ShortNames.withoutPackage(missed.get(0).replace('#', '.'))
                                 + " on its path, as one did at the base. Keep that test until this change is merged.");
     }
 
-    private static Content failure(HotMethod method) {
+    private static Content failure(HotMethod method, String name) {
         Content details = new Content();
         causes(method).forEach(cost -> details.add(new Block.Paragraph(cause(cost))));
-        return new Content().add(new Block.Paragraph(headline(method))).indented(details);
+        return new Content().add(new Block.Paragraph(headline(method, name))).indented(details);
     }
 
     /** The worst cost of each cause. */
@@ -157,7 +168,7 @@ public final class HotSections {
                 .toList();
     }
 
-    private static Text headline(HotMethod method) {
+    private static Text headline(HotMethod method, String name) {
         HotMethod.Cost worst = method.costs().get(0);
         long others = method.costs().stream().filter(HotMethod.Cost::fails).count() - 1;
         String changes = Stream.concat(worst.exceeded().stream(), Stream.of(Metric.INSTRUCTIONS))
@@ -167,7 +178,7 @@ public final class HotSections {
                         worst.before().orElseThrow().perCall(metric),
                         worst.after().perCall(metric)))
                 .collect(Collectors.joining(", "));
-        return Text.code(method.name())
+        return Text.code(name)
                 .then(" costs more for each call in " + ShortNames.withoutPackage(worst.in())
                         + (others > 0 ? " and " + PlainText.counted(others, "other") : "") + ": " + changes + ".");
     }
@@ -182,7 +193,7 @@ public final class HotSections {
 
     /** A failure and one of its {@link #causes} as plain text, which must be escaped before it is printed. */
     public static List<String> sentences(HotMethod method, HotMethod.Cost cost) {
-        return List.of(headline(method).plain(), cause(cost).plain());
+        return List.of(headline(method, method.name()).plain(), cause(cost).plain());
     }
 
     /** The same for its first cause, on one line. */
@@ -213,7 +224,7 @@ public final class HotSections {
         String mark = method.costs().stream()
                 .findFirst()
                 .map(cost -> mark(method, cost).plain())
-                .orElse("");
+                .orElse("not called");
         return !method.isReached() ? "not reached" : mark.isEmpty() ? "pass" : mark.replace("varies", "may vary");
     }
 }
