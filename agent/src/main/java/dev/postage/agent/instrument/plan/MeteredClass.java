@@ -65,7 +65,8 @@ public final class MeteredClass {
     /** Drops the numbers that compilers give to anonymous and local classes. */
     private static String withoutNumbers(String className) {
         StringBuilder name = new StringBuilder();
-        for (char each : className.toCharArray()) {
+        for (int i = 0; i < className.length(); i++) {
+            char each = className.charAt(i);
             if (each < '0' || each > '9' || name.length() == 0 || name.charAt(name.length() - 1) != '$') {
                 name.append(each);
             }
