@@ -18,6 +18,7 @@ import dev.postage.report.verdict.accept.AcceptLine;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.accept.Excess;
 import dev.postage.report.verdict.hot.JudgedSample;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +49,7 @@ public record HotMethod(
             .thenComparing(cost -> cost.exceeded().isEmpty())
             .thenComparing(cost -> cost.rule().isEmpty())
             .thenComparing(cost -> cost.before().isEmpty())
-            .thenComparingDouble(cost -> -cost.telling())
+            .thenComparing(Cost::telling, Comparator.reverseOrder())
             .thenComparing(Cost::in);
 
     /**
@@ -102,11 +103,10 @@ public record HotMethod(
         }
 
         /** Growth says most, and then the largest saving. */
-        private double telling() {
+        private BigDecimal telling() {
             MetricId metric = exceeded.isEmpty() ? Metric.INSTRUCTIONS : exceeded.get(0);
-            double factor = Severity.factor(after.perCall(metric), before.map(old -> old.perCall(metric)))
-                    .doubleValue();
-            return factor > 1 ? factor : 1 - factor;
+            BigDecimal factor = Severity.factor(after.perCall(metric), before.map(old -> old.perCall(metric)));
+            return factor.compareTo(BigDecimal.ONE) > 0 ? factor : BigDecimal.ONE.subtract(factor);
         }
 
         /** Its broken limits. */

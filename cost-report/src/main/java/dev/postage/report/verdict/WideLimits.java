@@ -66,7 +66,11 @@ public final class WideLimits {
     /** One limit of a row. */
     public record RowLimit(JudgedTest row, LimitCheck check) {}
 
-    /** @param mainSaving gives the most instructions that the main code can have saved in each run of a row */
+    /**
+     * A limit on a row's allocation.
+     *
+     * @param mainSaving gives the most instructions that the main code can have saved in each run of a row
+     */
     public record Trade(JudgedTest row, LimitCheck check, ToLongFunction<JudgedTest> mainSaving) {}
 
     private WideLimits() {}

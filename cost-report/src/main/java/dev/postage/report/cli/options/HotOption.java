@@ -14,7 +14,11 @@ public final class HotOption {
                     + " it does; can be repeated.")
     private List<String> names = new ArrayList<>();
 
-    /** @throws UsageException if one is malformed */
+    /**
+     * The names as they were typed.
+     *
+     * @throws UsageException if one is malformed
+     */
     public List<String> names() {
         for (String name : names) {
             if (!name.matches("[^#\\s]+#[^#()]+")) {

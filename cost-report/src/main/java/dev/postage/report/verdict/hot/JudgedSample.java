@@ -21,7 +21,11 @@ import java.util.stream.Collectors;
  */
 public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<String> rule, Optional<HotCause> cause) {
 
-    /** @param changes only asked for if the sample has grown */
+    /**
+     * Judges one run of both commits.
+     *
+     * @param changes only asked for if the sample has grown
+     */
     public static JudgedSample of(HotSample sample, Edits edits, Supplier<SuiteChanges> changes) {
         List<LimitCheck> exceeded = Severity.ranked(HotSample.LIMITS.stream()
                 .map(sample::check)
