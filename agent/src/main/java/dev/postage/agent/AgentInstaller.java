@@ -5,6 +5,7 @@ import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
 import dev.postage.agent.boot.PostageDeliveries;
 import dev.postage.agent.boot.PostageDirectMemory;
+import dev.postage.agent.boot.PostageFastPath;
 import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostageInside;
@@ -119,6 +120,8 @@ final class AgentInstaller {
             PostageHotSlots.enable();
             if (options.methods().isPresent()) {
                 PostageMethodCosts.enable(options.byLine());
+                PostageFastPath.off =
+                        System.getProperty("postage.test.fastPath", "").equals("off");
             }
         }
         if (PostageMethodCosts.on

@@ -121,6 +121,7 @@ public final class PostageCounters {
     public static Throwable unwinds(Throwable thrown, int instructions, int classNumber, int slot) {
         PostageInvocations.unwinds(thrown);
         try {
+            PostageFastPath.interrupt();
             add(instructions, classNumber, slot);
             PostageMethodCosts.unwinds();
         } catch (OutOfMemoryError noRoomForPage) {

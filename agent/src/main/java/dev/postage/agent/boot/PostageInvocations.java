@@ -23,6 +23,7 @@ public final class PostageInvocations {
         PostageThread state = PostageThreads.current();
         PostageExecution execution = counting(state);
         if (state.methodMeter != null) {
+            state.methodMeter.openLeaf();
             state.methodMeter.oneTimeSteps++;
         }
         if (execution != null) {

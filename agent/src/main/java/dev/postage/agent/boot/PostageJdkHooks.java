@@ -57,6 +57,7 @@ public final class PostageJdkHooks {
 
     /** Notes a file that is about to be opened, if {@link #notesFiles} is set. See {@link PostageHooks#opens}. */
     public static void opens(Object opener, Object file) {
+        PostageRepeats.opens(file);
         if (!notesFiles || PostageThreads.hooks == null) {
             return;
         }

@@ -30,6 +30,7 @@ final class PostageMethodLocks {
         if (meter == null || meter.paused || meter.mainFrames == 0 || meter.topHas(PostageMethodMeter.IN_LOGGER)) {
             return;
         }
+        meter.openLeaf();
         PostageMethodLocks locks = meter.locks == null ? addTo(meter) : meter.locks;
         if (monitor || locks.isExclusive(lock.getClass())) {
             locks.charge(meter, PostageAddresses.of(lock, locks.cell), longLived || lock instanceof Class);

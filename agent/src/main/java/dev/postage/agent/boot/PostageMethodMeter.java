@@ -1,75 +1,21 @@
 package dev.postage.agent.boot;
 
+import jdk.internal.vm.annotation.DontInline;
+
 /**
  * Totals the cost of the project's methods, with their callees, in one test, request or thread. A method's cost is the
  * growth of three running totals while it is on the stack, so no call paths are needed. Only one thread writes to it.
  *
- * <p>Each method has a row, and so has each call in a changed file. The public constants are the columns of a row.
- * {@linkplain PostageScaffolding Scaffolding} has rows with an empty name, and pauses the running totals.
+ * <p>{@linkplain PostageScaffolding Scaffolding} has rows with an empty name, and pauses the running totals.
  *
- * <p>It has three hazards. An exception can skip the end of a call, so {@link #leave} also ends the frames above a
- * method. Recursion would count work twice, so only a method's outermost frame is charged. And a logger can call back
- * into the main code, so it is timed by a {@linkplain #startStopwatch stopwatch} that stops while another frame runs.
+ * <p>It has four hazards. An exception can skip the end of a call, so {@link #leave} also ends the frames above a
+ * method. Recursion would count work twice, so only a method's outermost frame is charged. A logger can call back into
+ * the main code, so it is timed by a {@linkplain #startStopwatch stopwatch} that stops while another frame runs. And a
+ * {@linkplain PostageFastPath leaf} runs without a frame, so whatever may interrupt one must first call {@link #openLeaf}.
+ *
+ * <p>It assumes that a thread's calls nest, and that all counted work reaches it before the method that did it ends.
  */
-public final class PostageMethodMeter {
-    /** How often it is on the stack. A call is only charged when it ends. */
-    public static final int DEPTH = 0;
-
-    public static final int INSTRUCTIONS = 1;
-    public static final int OBJECTS = 2;
-
-    /** Its calls, without recursive ones. */
-    public static final int CALLS = 3;
-
-    /** How often one of its lambdas ran while it was not on the stack. */
-    public static final int DEFERRED = 4;
-
-    /** How often it ended with an exception. */
-    public static final int THROWN = 5;
-
-    /** The first of the events that only the innermost row is charged for. A pattern is an object too. */
-    public static final int PATTERNS = 6;
-
-    static final int FILE_WRITES = 7;
-    static final int SOCKET_WRITES = 11;
-
-    /** The instructions of the regular expression compiler, which are among the {@link #INSTRUCTIONS} too. */
-    public static final int COMPILING = 13;
-
-    /** How many of its calls were not charged, because they set up a library. */
-    public static final int FIRST_USES = 14;
-
-    /** Its instructions without its callees; only by line, and only in a meter that may become background work. */
-    public static final int OWN = 15;
-
-    /** The first of the events that all rows on the stack are charged for. */
-    public static final int STATEMENTS = 16;
-
-    static final int HTTP_CALLS = 17;
-    static final int ROWS = 22;
-
-    /** The different locks that its calls took, and those of them that were older than the call. */
-    public static final int LOCKS = 23;
-
-    static final int SHARED_LOCKS = 24;
-
-    /** The size of the arrays and other objects that are measured as they are allocated. */
-    public static final int ARRAY_BYTES = 25;
-
-    /** The instructions, objects and bytes of arrays that are left out. The rarer running totals begin here. */
-    static final int LEFT_OUT = 26;
-
-    /** The instructions of single log lines, and of the method handles behind a record's methods. */
-    public static final int INCIDENTAL = 29;
-
-    static final int MOCK_CALLS = 30;
-
-    /** How often the main code has waited or polled for input. */
-    static final int TURNS = 31;
-
-    /** The number of columns. */
-    public static final int WIDTH = 32;
-
+public final class PostageMethodMeter extends PostageMethodRows {
     // A frame is the offset of its row, followed by these flags.
     static final int CALL_SITE = 1;
     static final int IN_SUPER_CALL = 2;
@@ -77,32 +23,21 @@ public final class PostageMethodMeter {
     static final int SCAFFOLDING = 8;
     static final int IN_RECORD = 16;
     static final int IN_LOGGER = 32;
-    private static final int OUTERMOST = 64;
-    private static final int FLAG_BITS = 7;
+    static final int OUTERMOST = 64;
+    static final int FLAG_BITS = 7;
+
+    /** The value of {@link #leaf} that closes the fast path. */
+    private static final int SLOW = -1;
 
     private static final int RARE_TOTALS = WIDTH - LEFT_OUT;
 
     // After its running totals, a frame has its stopwatch and the instructions of the string that it formatted last.
-    private static final int STOPWATCH = 3 + RARE_TOTALS;
+    static final int STOPWATCH = 3 + RARE_TOTALS;
     private static final int FORMATTING = STOPWATCH + 1;
-    private static final int TOTALS = FORMATTING + 1;
+    static final int TOTALS = FORMATTING + 1;
 
     /** A call that loads or initialises this many classes is taken to fill a library's caches too. */
-    private static final int ONE_TIME_STEPS_OF_FIRST_USE = 4;
-
-    /** The rows, one after the other. Row 0 is unused. */
-    public long[] cells = new long[WIDTH];
-
-    /** By row, the class number in the upper half and the number within the class in the lower. */
-    public long[] keys = new long[1];
-
-    public String[] names = new String[1];
-
-    /** By row, the name that it shares with methods of other anonymous classes; null for any other row. */
-    private String[] families = new String[1];
-
-    /** How many rows are in use, including row 0. */
-    public int rows = 1;
+    static final int ONE_TIME_STEPS_OF_FIRST_USE = 4;
 
     /** Whether it belongs to a slice, which the slices of other requests may interrupt, or to a whole thread. */
     public boolean ofSlice;
@@ -135,36 +70,31 @@ public final class PostageMethodMeter {
     /** How often one-time work has begun since an exclusive frame came to the top. */
     int oneTimeSteps;
 
+    /** The row of the leaf that is running. Otherwise 0 if the main code is on top and not paused, or {@link #SLOW}. */
+    int leaf = SLOW;
+
     private long compilingBefore;
 
-    /** The running totals from {@link #LEFT_OUT} on. Most tests have none, and need not copy them for each call. */
+    /** The running totals from {@link #LEFT_OUT} on. */
     private final long[] rare = new long[RARE_TOTALS];
 
-    private boolean hasRare;
+    /** How many frames have noted those. The others need not, since they have not changed in their time. */
+    int framesWithRare;
 
     /** For each frame, the running totals when it began to be charged. Frame 0 has those of the latest pause. */
-    private long[] starts = new long[TOTALS];
+    long[] starts = new long[TOTALS];
 
-    /** By class number and by number within the class, the offset of the row; 0 if there is none. */
-    private int[][] offsets = {};
-
-    private int[] stack = new int[1];
+    int[] stack = new int[1];
 
     /** Drops all rows. */
     public void clear() {
-        for (; rows > 1; rows--) {
-            offsets[(int) (keys[rows - 1] >>> Integer.SIZE)][(int) keys[rows - 1]] = 0;
-        }
+        dropRows();
+        leaf = SLOW;
         top = 0;
         mainFrames = 0;
         locks = null;
         paused = false;
-        hasRare = false;
-    }
-
-    int find(int classNumber, int number) {
-        int[] ofClass = classNumber < offsets.length ? offsets[classNumber] : null;
-        return ofClass == null || number >= ofClass.length ? 0 : ofClass[number];
+        framesWithRare = 0;
     }
 
     /** @param counted the column that counts the entry */
@@ -193,8 +123,24 @@ public final class PostageMethodMeter {
         push(row, 0, frame == 0);
     }
 
+    /** Gives the running leaf a frame, if there is one. Nothing has been counted since it began. */
+    void openLeaf() {
+        if (leaf > 0) {
+            pushLeaf();
+        }
+    }
+
+    @DontInline
+    private void pushLeaf() {
+        int row = leaf;
+        leaf = 0;
+        long key = keys[row / WIDTH];
+        push(rowFor((int) (key >>> Integer.SIZE), (int) key, names[row / WIDTH]), 0);
+    }
+
     /** Finds or adds a row, and makes room for one more frame. */
     int rowFor(int classNumber, int number, String name) {
+        openLeaf();
         int row = find(classNumber, number);
         return row == 0 || top + 1 == stack.length ? makeRoom(classNumber, number, name) : row;
     }
@@ -218,6 +164,7 @@ public final class PostageMethodMeter {
         afterMock = -1;
         cells[row + DEPTH]++;
         stack[++top] = row << FLAG_BITS | flags | (outermost ? OUTERMOST : 0);
+        chooseNextPath();
     }
 
     /** Ends a method, and any call that an exception has left open. It may have begun before this meter did. */
@@ -244,10 +191,16 @@ public final class PostageMethodMeter {
         }
         mainFrames -= (frame & NOT_MAIN) == 0 ? 1 : 0;
         cells[row + DEPTH]--;
+        framesWithRare = framesWithRare < top ? framesWithRare : top - 1;
         if (isExclusive(stack[--top])) {
             startCharging(top, stack[top] >> FLAG_BITS);
         }
         starts[top * TOTALS + STOPWATCH] += instructions;
+        chooseNextPath();
+    }
+
+    private void chooseNextPath() {
+        leaf = top > 0 && !topHas(NOT_MAIN) && !PostageFastPath.off ? 0 : SLOW;
     }
 
     /** Begins to measure a call that the innermost frame makes. */
@@ -268,19 +221,17 @@ public final class PostageMethodMeter {
     }
 
     /** Whether a frame is only charged while it is on top. */
-    private static boolean isExclusive(int frame) {
+    static boolean isExclusive(int frame) {
         return PostageMethodCosts.byLine && (frame & CALL_SITE) != 0;
     }
 
-    private void startCharging(int frame, int row) {
+    void startCharging(int frame, int row) {
         if (PostageMethodCosts.byLine) {
             oneTimeSteps = 0;
             compilingBefore = cells[row + COMPILING];
         }
         noteTotals(frame);
-        for (int i = 0; hasRare && i < RARE_TOTALS; i++) {
-            starts[frame * TOTALS + 3 + i] = rare[i];
-        }
+        framesWithRare = framesWithRare < frame ? framesWithRare : frame - 1;
     }
 
     private void noteTotals(int frame) {
@@ -304,7 +255,7 @@ public final class PostageMethodMeter {
         target[row + INSTRUCTIONS] += (paused ? starts[0] : instructions) - starts[frame * TOTALS];
         target[row + OBJECTS] += (paused ? starts[1] : objects) - starts[frame * TOTALS + 1];
         target[row + ARRAY_BYTES] += (paused ? starts[2] : arrayBytes) - starts[frame * TOTALS + 2];
-        for (int i = 0; hasRare && i < RARE_TOTALS; i++) {
+        for (int i = 0; frame <= framesWithRare && i < RARE_TOTALS; i++) {
             target[row + LEFT_OUT + i] += rare[i] - starts[frame * TOTALS + 3 + i];
         }
     }
@@ -344,15 +295,15 @@ public final class PostageMethodMeter {
             noteTotals(0);
         }
         paused = !paused;
+        leaf = SLOW;
     }
 
     /** Charges all methods on the stack, in a column from {@link #LEFT_OUT} on. */
     void addRare(int column, long amount) {
         if (mainFrames > 0) {
-            for (int frame = top; !hasRare && frame > 0; frame--) {
-                System.arraycopy(rare, 0, starts, frame * TOTALS + 3, RARE_TOTALS);
+            for (; framesWithRare < top; framesWithRare++) {
+                System.arraycopy(rare, 0, starts, (framesWithRare + 1) * TOTALS + 3, RARE_TOTALS);
             }
-            hasRare = true;
             rare[column - LEFT_OUT] += amount;
         }
     }
@@ -377,6 +328,7 @@ public final class PostageMethodMeter {
 
     /** Events are rare, so walking the stack for each is cheaper than a running total for every kind. */
     void event(int column, long amount) {
+        openLeaf();
         objects += column == PATTERNS ? amount : 0;
         instructions += column == COMPILING || column == OWN ? amount : 0;
         if (paused || (column == OWN && !ofSlice)) {
@@ -410,6 +362,7 @@ public final class PostageMethodMeter {
         }
     }
 
+    @DontInline
     private int makeRoom(int classNumber, int number, String name) {
         PostageThread muted = PostageThreads.mute();
         try {
@@ -424,34 +377,5 @@ public final class PostageMethodMeter {
         } finally {
             PostageThreads.unmute(muted);
         }
-    }
-
-    private void addRow(int classNumber, int number, String name) {
-        if (classNumber >= offsets.length) {
-            offsets = copy(offsets, offsets.length, new int[2 * classNumber + 1][]);
-        }
-        offsets[classNumber] = withRoom(offsets[classNumber] == null ? new int[0] : offsets[classNumber], number);
-        if (rows == names.length) {
-            cells = copy(cells, rows * WIDTH, new long[2 * rows * WIDTH]);
-            keys = copy(keys, rows, new long[2 * rows]);
-            names = copy(names, rows, new String[2 * rows]);
-            families = copy(families, rows, new String[2 * rows]);
-        }
-        for (int column = 0; column < WIDTH; column++) {
-            cells[rows * WIDTH + column] = 0;
-        }
-        keys[rows] = (long) classNumber << Integer.SIZE | number;
-        names[rows] = name;
-        families[rows] = null;
-        offsets[classNumber][number] = rows++ * WIDTH;
-    }
-
-    private static int[] withRoom(int[] array, int index) {
-        return index < array.length ? array : copy(array, array.length, new int[2 * index + 1]);
-    }
-
-    private static <T> T copy(T array, int length, T larger) {
-        System.arraycopy(array, 0, larger, 0, length);
-        return larger;
     }
 }

@@ -29,6 +29,7 @@ public abstract class PostageReads {
     static void happens(int what) {
         PostageMethodMeter meter = recorder == null ? null : PostageThreads.current().methodMeter;
         if (meter != null && meter.mainFrames > 0 && (what == MOCK ? mayMockLookUps : !meter.paused)) {
+            meter.openLeaf();
             PostageThread muted = PostageThreads.mute();
             try {
                 recorder.record(meter, what);

@@ -23,15 +23,34 @@ public abstract class PostageRepeats {
     /** Makes the threads' watchers; null if this JVM has none. */
     public static PostageRepeats first;
 
+    /** How many watchers are active. Most of the time none is, and no thread has to look for its own. */
+    protected static int activeWatchers;
+
     /** Whether the thread is in a message that it watches. */
     protected boolean active;
 
+    /** The {@link #key} of the outermost method of the current message; 0 between messages. */
+    protected long root;
+
+    protected static long key(int classNumber, int number) {
+        return (long) classNumber << Integer.SIZE | number + 1;
+    }
+
     /** The current thread's watcher if it is active, or else null. */
     private static PostageRepeats watching() {
-        PostageThread state = first == null ? null : PostageThreads.current();
-        return state != null && state.repeats != null && state.repeats.active && isCounted(state)
-                ? state.repeats
-                : null;
+        return activeWatchers == 0 ? null : findActive();
+    }
+
+    @DontInline
+    private static PostageRepeats findActive() {
+        PostageThread state = PostageThreads.current();
+        return state.repeats != null && state.repeats.active && isCounted(state) ? state.repeats : null;
+    }
+
+    /** In a message that is not watched, only the calls of its outermost method matter. */
+    private static boolean ignores(int classNumber, int number) {
+        PostageRepeats watcher = PostageThreads.current().repeats;
+        return watcher != null && !watcher.active && watcher.root != 0 && watcher.root != key(classNumber, number);
     }
 
     private static boolean isCounted(PostageThread state) {
@@ -39,8 +58,12 @@ public abstract class PostageRepeats {
     }
 
     /** A method begins. */
-    @DontInline
     public static PostageRepeats enters(int classNumber, int number) {
+        return ignores(classNumber, number) ? null : reportEntry(classNumber, number);
+    }
+
+    @DontInline
+    private static PostageRepeats reportEntry(int classNumber, int number) {
         PostageThread state = PostageThreads.current();
         if (first == null || !isCounted(state)) {
             return null;
@@ -52,8 +75,14 @@ public abstract class PostageRepeats {
     }
 
     /** It returns or throws. */
-    @DontInline
     public static void leaves(int classNumber, int number) {
+        if (!ignores(classNumber, number)) {
+            reportExit(classNumber, number);
+        }
+    }
+
+    @DontInline
+    private static void reportExit(int classNumber, int number) {
         PostageThread state = PostageThreads.current();
         if (state.repeats != null && isCounted(state)) {
             state.repeats.methodEnds(classNumber, number);
@@ -61,7 +90,6 @@ public abstract class PostageRepeats {
     }
 
     /** A call is about to be made. Its traits are those of {@code counts.RepeatedCall}. */
-    @DontInline
     public static PostageRepeats calls(int classNumber, int number, String name, int traits) {
         PostageRepeats watcher = watching();
         return watcher != null && watcher.callBegins(classNumber, number, name, traits) ? watcher : null;
@@ -87,7 +115,6 @@ public abstract class PostageRepeats {
     }
 
     /** A call has returned an object, or nothing. */
-    @DontInline
     public static void returned(Object result, int classNumber, int number) {
         PostageRepeats watcher = watching();
         if (watcher != null) {
@@ -96,7 +123,6 @@ public abstract class PostageRepeats {
     }
 
     /** A call has returned a number. */
-    @DontInline
     public static void returned(long result, int classNumber, int number) {
         PostageRepeats watcher = watching();
         if (watcher != null) {
@@ -125,6 +151,14 @@ public abstract class PostageRepeats {
         PostageRepeats watcher = watching();
         if (watcher != null) {
             watcher.change(kind);
+        }
+    }
+
+    /** A file or resource is about to be opened: a {@code String}, {@code Path} or {@code ZipEntry}. */
+    static void opens(Object file) {
+        PostageRepeats watcher = watching();
+        if (watcher != null) {
+            watcher.file(file);
         }
     }
 
@@ -190,6 +224,8 @@ public abstract class PostageRepeats {
     protected abstract void shares(long value);
 
     protected abstract void change(int kind);
+
+    protected abstract void file(Object file);
 
     /** The digest of a query's parameter; 0 if not all of it can be seen. */
     protected abstract long digest(Object value, long number);

@@ -5,9 +5,11 @@ import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.RepeatedCall;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.ZipEntry;
 
 /**
  * Chooses the messages of one thread that are watched, and mutes the thread while they are examined. A message is an
@@ -22,11 +24,12 @@ public final class RepeatWatcher extends PostageRepeats {
     /** How many reads of static fields a watched message may make. */
     private static final int MOST_READS = 20_000;
 
-    /** The outermost method of the current message, or null; and how often it is on the stack. */
-    private WatchedSite root;
-
+    /** How often the outermost method of the current message is on the stack. */
     private int rootDepth;
+
+    /** Only its changes within a watched message matter. */
     private int depth;
+
     private int reads;
 
     /** Null unless the watcher is active. */
@@ -66,8 +69,8 @@ public final class RepeatWatcher extends PostageRepeats {
     @Override
     protected boolean methodBegins(int classNumber, int number) {
         depth++;
-        if (root != null) {
-            rootDepth += WatchedSite.find(classNumber, number) == root ? 1 : 0;
+        if (root != 0) {
+            rootDepth += key(classNumber, number) == root ? 1 : 0;
             if (active) {
                 message.methods++;
             }
@@ -75,13 +78,14 @@ public final class RepeatWatcher extends PostageRepeats {
         }
         WatchedSite method = WatchedSite.of(classNumber, number, "", 0);
         long count = ++method.calls - (PostageMethodCosts.on ? 0 : CALLS_OF_A_LOOP);
-        root = count > 0 ? method : null;
+        root = count > 0 ? key(classNumber, number) : 0;
         rootDepth = 1;
-        if (root != null && (count <= FIRST_MESSAGES || 16 * (count & -count) > count)) {
+        if (root != 0 && (count <= FIRST_MESSAGES || 16 * (count & -count) > count)) {
             PostageThread muted = PostageThreads.mute();
             try {
                 message = new WatchedMessage();
                 reads = 0;
+                countWatchers(1);
                 active = true;
             } finally {
                 PostageThreads.unmute(muted);
@@ -92,12 +96,16 @@ public final class RepeatWatcher extends PostageRepeats {
 
     @Override
     protected void methodEnds(int classNumber, int number) {
-        if (root != null && WatchedSite.find(classNumber, number) == root && --rootDepth == 0) {
+        if (key(classNumber, number) == root && --rootDepth == 0) {
             messageEnds();
         } else if (active) {
             dropThrownCalls();
         }
         depth--;
+    }
+
+    private static synchronized void countWatchers(int change) {
+        activeWatchers += change;
     }
 
     private void dropThrownCalls() {
@@ -108,7 +116,7 @@ public final class RepeatWatcher extends PostageRepeats {
 
     @Override
     protected void messageEnds() {
-        root = null;
+        root = 0;
         stopWatching(true);
     }
 
@@ -117,6 +125,7 @@ public final class RepeatWatcher extends PostageRepeats {
             active = false;
             PostageThread muted = PostageThreads.mute();
             try {
+                countWatchers(-1);
                 message.close(atEnd);
             } finally {
                 message = null;
@@ -222,6 +231,20 @@ public final class RepeatWatcher extends PostageRepeats {
         if (kind == BARRIER) {
             message.interrupted = true;
             statement(null);
+        }
+    }
+
+    @Override
+    protected void file(Object file) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            // a Path caches its string, which would save the program that work
+            message.opens(
+                    file instanceof Path path
+                            ? path.resolve(".").toString()
+                            : file instanceof ZipEntry entry ? entry.getName() : file);
+        } finally {
+            PostageThreads.unmute(muted);
         }
     }
 

@@ -132,6 +132,10 @@ final class WatchedMessage {
         } else if (call.compared) {
             examine(call, result, number);
         }
+        if (call.site.has(RepeatedCall.FIXED) && !call.site.has(RepeatedCall.VOID)) {
+            call.site.reads(
+                    interrupted || methods != call.methods ? 0 : call.files, call.cost, input, call.fixedCaller());
+        }
         open = call.caller;
         noteLibraryState(call, result);
     }
@@ -224,6 +228,13 @@ final class WatchedMessage {
                 tally.add(earlier.call.apartFrom(open).site, 0);
                 open.query = earlier.call == open ? open.query : tally;
             }
+        }
+    }
+
+    /** A file of this name is opened. */
+    void opens(Object name) {
+        if (open != null) {
+            open.files = StateDigest.mix(open.files, digest.of(name)) | 1;
         }
     }
 

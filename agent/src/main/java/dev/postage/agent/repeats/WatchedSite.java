@@ -50,7 +50,11 @@ final class WatchedSite {
     private final Tally constant = new Tally();
     private final Tally text = new Tally();
     private final Tally sample = new Tally();
+    private final Tally reads = new Tally();
     private boolean costly;
+    private long firstFiles;
+    private long firstReader;
+    private boolean readerVaried;
     private long firstOutcome;
     private long firstText;
     private long firstInput;
@@ -160,6 +164,23 @@ final class WatchedSite {
         latestCost = cost;
     }
 
+    /**
+     * Notes which files a library has opened for a call whose operands are fixed.
+     *
+     * @param files a digest of their names; 0 if there were none, or if they may have changed
+     * @param input a digest of the message's own input
+     */
+    void reads(long files, long cost, long input, WatchedSite enclosing) {
+        if (reads.chances++ == 0) {
+            firstFiles = files;
+            firstReader = input;
+        }
+        readerVaried |= input != firstReader;
+        if (files != 0 && files == firstFiles) {
+            reads.add(enclosing, cost);
+        }
+    }
+
     static synchronized String findings() {
         StringBuilder lines = new StringBuilder();
         for (WatchedSite[] ofClass : all) {
@@ -186,6 +207,10 @@ final class WatchedSite {
             lines.append(inputVaried && !outcomeVaried && !spoilt ? line(RepeatedCall.Kind.FILE, constant) : "");
             return;
         }
+        if (readerVaried && reads.times == reads.chances) {
+            lines.append(line(RepeatedCall.Kind.FILE, reads));
+            return;
+        }
         boolean pure = !spoilt && !resultChanged && resultLasted;
         lines.append(line(RepeatedCall.Kind.QUERY, queries)).append(line(RepeatedCall.Kind.TEXT, text));
         lines.append(pure ? line(RepeatedCall.Kind.REPEAT, repeats) : "");
@@ -196,7 +221,7 @@ final class WatchedSite {
 
     private String line(RepeatedCall.Kind kind, Tally tally) {
         String other = tally.other == null ? "" : tally.other.name;
-        long watched = tally == constant ? constant.chances + inRepeats : calls;
+        long watched = tally == constant ? constant.chances + inRepeats : tally == reads ? reads.chances : calls;
         return tally.times > 0
                 ? new RepeatedCall(kind, name, other, watched, tally.chances, tally.times, tally.instructions).line()
                 : "";

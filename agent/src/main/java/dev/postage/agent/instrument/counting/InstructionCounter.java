@@ -86,6 +86,10 @@ public final class InstructionCounter {
     public void flushAtReturn() {
         if (plan.direct() || plan.objectsOnly()) {
             settle();
+        } else if (plan.callbacks().countsOnReturn()) {
+            pushPending();
+            pending = 0;
+            plan.callbacks().returns(mv);
         } else if (plan.facts().singlePath()) {
             pending = 0;
             CounterCalls.add(mv, plan.pageLocal(), plan.slot(), total - flushed);
@@ -107,6 +111,7 @@ public final class InstructionCounter {
             Label small = new Label();
             mv.visitVarInsn(Opcodes.ILOAD, plan.countLocal());
             mv.visitJumpInsn(Opcodes.IFGE, small);
+            plan.callbacks().interruptLeaf(mv);
             flush();
             zero();
             mv.visitLabel(small);

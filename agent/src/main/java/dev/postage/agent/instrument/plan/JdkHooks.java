@@ -170,6 +170,13 @@ public final class JdkHooks {
         }
     }
 
+    /** Whether the method constructs an exception that an instruction may raise, such as a {@code NullPointerException}. */
+    static boolean mayBeThrownByJvm(String className, String name) {
+        return name.equals("<init>")
+                && className.startsWith("java/lang/")
+                && (className.endsWith("Exception") || className.endsWith("Error"));
+    }
+
     /** Whether the method is the last one that the JVM calls on a thread. */
     static boolean endsThread(String className, String name, String descriptor) {
         return className.equals("java/lang/Thread") && name.equals("exit") && descriptor.equals("()V");

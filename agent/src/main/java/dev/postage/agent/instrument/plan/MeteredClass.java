@@ -19,6 +19,7 @@ public final class MeteredClass {
     private static final String LOG_ENDS = "logEnds";
     private static final String FORMAT_ENDS = "formatEnds";
 
+    static final String FAST_PATH = "dev/postage/agent/boot/PostageFastPath";
     static final String SCAFFOLDING = "dev/postage/agent/boot/PostageScaffolding";
 
     private final Detail detail;
@@ -125,8 +126,31 @@ public final class MeteredClass {
                 mv.visitLdcInsn(InclusiveCost.join(family, plan.name(), plan.descriptor())); // ..., family
                 CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;Ljava/lang/String;)V"); // (empty)
             } else {
-                CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;)V"); // (empty)
+                CounterCalls.call(mv, FAST_PATH, isLeaf() ? "leafBegins" : entry, "(IILjava/lang/String;)V"); // (empty)
             }
+        }
+
+        /** Whether the method usually runs without a frame. */
+        boolean isLeaf() {
+            return isMainCode()
+                    && entry.equals("begins")
+                    && plan.facts().isLeaf()
+                    && !plan.constructor()
+                    && (plan.access() & Opcodes.ACC_SYNCHRONIZED) == 0
+                    && withoutNumbers(plan.className()).equals(plan.className());
+        }
+
+        /** Stack: ..., instructions -> ...; a method of the main code returns. */
+        void returns(MethodVisitor mv) {
+            CounterCalls.slot(mv, CounterCalls.NO_PAGE, plan.slot()); // instructions, class, slot
+            CounterCalls.push(mv, numbers.get(name)); // instructions, class, slot, number
+            CounterCalls.call(mv, FAST_PATH, isLeaf() ? "leafReturns" : "returns", "(IIII)V"); // (empty)
+        }
+
+        /** The call of this row has returned. */
+        void callReturns(MethodVisitor mv) {
+            identify(mv, name); // class, number
+            CounterCalls.call(mv, FAST_PATH, "callReturns", "(II)V"); // (empty)
         }
 
         public void ends(MethodVisitor mv, boolean thrown) {

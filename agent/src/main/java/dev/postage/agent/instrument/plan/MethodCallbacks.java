@@ -34,6 +34,8 @@ public final class MethodCallbacks {
 
     private Optional<MeteredClass.Row> meter = Optional.empty();
     private boolean setUp;
+    private boolean mainCode;
+    private boolean leaf;
 
     /** The call that the next instruction makes, if calls are metered too. */
     private Optional<MeteredClass.Row> meteredCall = Optional.empty();
@@ -91,6 +93,9 @@ public final class MethodCallbacks {
 
     /** Emits the entry callbacks. They may switch the thread's counters, so they run before the page is fetched. */
     public void begins(MethodVisitor mv) {
+        if (context.buffered() && JdkHooks.mayBeThrownByJvm(context.className(), name)) {
+            CounterCalls.call(mv, MeteredClass.FAST_PATH, "interrupt", "()V");
+        }
         if (oneTime) {
             InvocationCalls.oneTimeBegins(mv);
         }
@@ -139,7 +144,26 @@ public final class MethodCallbacks {
     /** Has the method totalled with its callees. To be called before any code is emitted. */
     public void meterIn(MeteredClass type, boolean declaresTests) {
         meter = type.rowOf(plan);
+        mainCode = meter.isPresent() && type.isMainCode();
+        leaf = mainCode && meter.get().isLeaf();
         setUp = meter.isPresent() && !isPoint() && type.isSetUp(plan, declaresTests);
+    }
+
+    /** Whether the method gives its instructions to {@link #returns}, instead of adding them itself. */
+    public boolean countsOnReturn() {
+        return mainCode;
+    }
+
+    /** Stack: ..., instructions -> ... */
+    public void returns(MethodVisitor mv) {
+        meter.orElseThrow().returns(mv);
+    }
+
+    /** Emits what a leaf needs before it counts anything on its way. */
+    public void interruptLeaf(MethodVisitor mv) {
+        if (leaf) {
+            CounterCalls.call(mv, MeteredClass.FAST_PATH, "interrupt", "()V");
+        }
     }
 
     /** Has the next call totalled too, if the site is one. */
@@ -170,7 +194,7 @@ public final class MethodCallbacks {
         } else if (meter.isPresent()) {
             meter.get().afterCall(mv);
             if (meteredCall.isPresent()) {
-                meteredCall.get().ends(mv, false);
+                meteredCall.get().callReturns(mv);
             }
         }
         meteredCall = Optional.empty();
@@ -185,7 +209,7 @@ public final class MethodCallbacks {
 
     /** Emits the exit callbacks. They run after the method's count has been added to the page. */
     public void ends(MethodVisitor mv, boolean thrown) {
-        if (meter.isPresent()) {
+        if (meter.isPresent() && (thrown || !mainCode)) {
             meter.get().ends(mv, thrown);
         }
         if (setUp) {

@@ -158,7 +158,7 @@ public final class MethodPlan {
     /** Returns the instrumented method's maximum stack size. The handler needs at least one slot for the exception. */
     public int stack(int original, boolean probed) {
         if (buffered() && !probed && !facts.throwing && !callbacks.needStack()) {
-            return Math.max(original, 1) + CounterCalls.LEAST_STACK;
+            return Math.max(original, 1) + CounterCalls.LEAST_STACK + (callbacks.countsOnReturn() ? 1 : 0);
         }
         return Math.max(original, 1) + (mayOverflow() ? CounterCalls.STACK : CounterCalls.SIGNED_STACK);
     }

@@ -16,6 +16,7 @@ import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.instrument.plan.CounterCalls;
 import dev.postage.agent.instrument.plan.LambdaTestCalls;
 import dev.postage.agent.instrument.plan.MethodPlan;
+import dev.postage.agent.instrument.scan.MethodFacts;
 import dev.postage.agent.instrument.scan.UninstrumentedCallee;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.AnnotationVisitor;
@@ -113,6 +114,13 @@ public final class CountingMethodVisitor extends MethodVisitor {
         catchAll.mayThrow();
     }
 
+    private void beforeInstruction(int opcode) {
+        if (MethodFacts.endsLeaf(opcode)) {
+            plan.callbacks().interruptLeaf(mv);
+        }
+        metrics.beforeInstruction(opcode);
+    }
+
     private void settle() {
         count.settle();
         paths.settle();
@@ -159,7 +167,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitInsn(int opcode) {
-        metrics.beforeInstruction(opcode);
+        beforeInstruction(opcode);
         if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
             count(1);
             leave();
@@ -178,7 +186,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitIntInsn(int opcode, int operand) {
-        metrics.beforeInstruction(opcode);
+        beforeInstruction(opcode);
         if (opcode == Opcodes.NEWARRAY) {
             countAndSettle(1);
             mv.visitIntInsn(opcode, operand);
@@ -213,7 +221,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitTypeInsn(int opcode, String type) {
-        metrics.beforeInstruction(opcode);
+        beforeInstruction(opcode);
         int offset = labelOffset;
         countAndSettle(1);
         if (opcode == Opcodes.NEW) {
@@ -233,7 +241,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitMultiANewArrayInsn(String descriptor, int dimensions) {
-        metrics.beforeInstruction(Opcodes.MULTIANEWARRAY);
+        beforeInstruction(Opcodes.MULTIANEWARRAY);
         countAndSettle(1);
         mv.visitMultiANewArrayInsn(descriptor, dimensions);
         CounterCalls.made(mv, plan, "arrays", plan.sites().measured(ArrayTypes.readable(descriptor)));
@@ -258,7 +266,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        metrics.beforeInstruction(opcode);
+        beforeInstruction(opcode);
         boolean initialises = superCall.initialised(opcode, owner, name);
         count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
         settle();
@@ -276,7 +284,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
 
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-        metrics.beforeInstruction(Opcodes.INVOKEDYNAMIC);
+        beforeInstruction(Opcodes.INVOKEDYNAMIC);
         countAndSettle(1);
         plan.callbacks().callBegins(mv, Opcodes.INVOKEDYNAMIC, bootstrap.getOwner(), bootstrap.getName(), false);
         mv.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);

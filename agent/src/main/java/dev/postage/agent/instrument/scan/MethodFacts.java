@@ -3,6 +3,7 @@ package dev.postage.agent.instrument.scan;
 import dev.postage.agent.instrument.classfile.OffsetSet;
 import java.util.HashSet;
 import java.util.Set;
+import net.bytebuddy.jar.asm.Opcodes;
 
 /** What the first pass found out about one method. Positions in the code are bytecode offsets. */
 public final class MethodFacts {
@@ -27,6 +28,9 @@ public final class MethodFacts {
 
     /** Whether it calls anything. */
     public boolean calling;
+
+    /** Whether it calls, allocates or locks, other than on a straight path to a {@code throw}. */
+    boolean busy;
 
     /** How many of its instructions call {@code System.nanoTime}. */
     public int nanoTimeCalls;
@@ -74,6 +78,18 @@ public final class MethodFacts {
     /** Whether every run of the method executes the same instructions, unless it throws. */
     public boolean singlePath() {
         return targets.isEmpty();
+    }
+
+    /** Whether it returns without having called, allocated or locked anything. */
+    public boolean isLeaf() {
+        return !busy && callingLoops.isEmpty();
+    }
+
+    /** Whether an instruction calls, allocates or locks. */
+    public static boolean endsLeaf(int opcode) {
+        return (opcode >= Opcodes.INVOKEVIRTUAL && opcode <= Opcodes.ANEWARRAY)
+                || opcode == Opcodes.MULTIANEWARRAY
+                || opcode == Opcodes.MONITORENTER;
     }
 
     boolean loops() {

@@ -28,6 +28,9 @@ public final class MethodScanner extends MethodVisitor {
     private int throwing;
     private boolean afterThis;
 
+    /** Whether the code since the last jump or {@code throw} has called, allocated or locked. */
+    private boolean busy;
+
     public MethodScanner(MethodFacts facts, boolean isStatic, Optional<ConstructorScanner> constructor) {
         super(Opcodes.ASM9);
         this.facts = facts;
@@ -123,6 +126,7 @@ public final class MethodScanner extends MethodVisitor {
     }
 
     private void jump(Label label) {
+        facts.busy |= busy;
         int offset = OffsetReader.offsetOf(label);
         facts.targets.add(offset);
         if (constructor.isPresent()) {
@@ -151,12 +155,15 @@ public final class MethodScanner extends MethodVisitor {
 
     @Override
     public void visitInsn(int opcode) {
+        facts.busy |= busy && opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN;
+        busy = opcode != Opcodes.ATHROW && (busy || opcode == Opcodes.MONITORENTER);
         mayThrow(ThrowingInstructions.plain(opcode));
         afterThis = false;
     }
 
     @Override
     public void visitIntInsn(int opcode, int operand) {
+        busy |= opcode == Opcodes.NEWARRAY;
         mayThrow(opcode == Opcodes.NEWARRAY);
         afterThis = false;
     }
@@ -176,6 +183,7 @@ public final class MethodScanner extends MethodVisitor {
     @Override
     public void visitTypeInsn(int opcode, String type) {
         facts.creating |= opcode == Opcodes.NEW;
+        busy |= opcode == Opcodes.NEW || opcode == Opcodes.ANEWARRAY;
         if (opcode == Opcodes.CHECKCAST && Libraries.isPolledMessage(type)) {
             facts.messageType = type;
         }
@@ -211,6 +219,7 @@ public final class MethodScanner extends MethodVisitor {
 
     private void called() {
         mayThrow(true);
+        busy = true;
         calls++;
         facts.calling = true;
         afterThis = false;
@@ -224,6 +233,7 @@ public final class MethodScanner extends MethodVisitor {
 
     @Override
     public void visitMultiANewArrayInsn(String descriptor, int dimensions) {
+        busy = true;
         mayThrow(true);
         afterThis = false;
     }

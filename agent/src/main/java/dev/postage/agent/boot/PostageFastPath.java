@@ -1,0 +1,242 @@
+package dev.postage.agent.boot;
+
+import static dev.postage.agent.boot.PostageMethodMeter.CALL_SITE;
+import static dev.postage.agent.boot.PostageMethodMeter.FLAG_BITS;
+import static dev.postage.agent.boot.PostageMethodMeter.NOT_MAIN;
+import static dev.postage.agent.boot.PostageMethodMeter.ONE_TIME_STEPS_OF_FIRST_USE;
+import static dev.postage.agent.boot.PostageMethodMeter.OUTERMOST;
+import static dev.postage.agent.boot.PostageMethodMeter.STOPWATCH;
+import static dev.postage.agent.boot.PostageMethodMeter.TOTALS;
+import static dev.postage.agent.boot.PostageMethodMeter.isExclusive;
+import static dev.postage.agent.boot.PostageMethodRows.ARRAY_BYTES;
+import static dev.postage.agent.boot.PostageMethodRows.CALLS;
+import static dev.postage.agent.boot.PostageMethodRows.DEFERRED;
+import static dev.postage.agent.boot.PostageMethodRows.DEPTH;
+import static dev.postage.agent.boot.PostageMethodRows.INSTRUCTIONS;
+import static dev.postage.agent.boot.PostageMethodRows.OBJECTS;
+import static dev.postage.agent.boot.PostageMethodRows.OWN;
+import static dev.postage.agent.boot.PostageMethodRows.WIDTH;
+
+import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+
+/**
+ * Meters the usual call, in which the main code calls the main code and returns. It has the same effect on a
+ * {@link PostageMethodMeter} as {@link PostageMethodCosts}, which gets all other calls. Each method here decides that
+ * first and then calls nothing, so that compiled code saves no registers.
+ *
+ * <p>A <em>leaf</em> calls and allocates nothing, except in order to throw. Its cost is then its own instructions, which
+ * go to its row without a frame. Other code can still run inside it: the JVM may load a class, or construct an
+ * exception. Such code first calls {@link #interrupt}, and so does a leaf that is about to throw. The leaf then gets its
+ * frame after all. This assumes that such code is counted: what an excluded class's initialiser has the JDK do is charged
+ * to the leaf's caller alone.
+ */
+public final class PostageFastPath {
+    /** Whether all calls take the plain path, so that a test can compare the two. */
+    public static boolean off;
+
+    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
+    private static final long UNSIGNED = 0xFFFFFFFFL;
+
+    private PostageFastPath() {}
+
+    /** As {@link PostageMethodCosts#begins(int, int, String)}. */
+    @DontInline
+    public static void begins(int classNumber, int number, String name) {
+        if (!push(recentMeter(), classNumber, number, CALLS, 0)) {
+            PostageMethodCosts.begins(classNumber, number, name);
+        }
+    }
+
+    /** As {@link PostageMethodCosts#lambdaBegins}. */
+    @DontInline
+    public static void lambdaBegins(int classNumber, int number, String name) {
+        if (!push(recentMeter(), classNumber, number, DEFERRED, 0)) {
+            PostageMethodCosts.lambdaBegins(classNumber, number, name);
+        }
+    }
+
+    /** As {@link PostageMethodCosts#callBegins}. */
+    @DontInline
+    public static void callBegins(int classNumber, int number, String name) {
+        PostageMethodMeter meter = recentMeter();
+        if (meter == null || meter.topHas(CALL_SITE) || !push(meter, classNumber, number, CALLS, CALL_SITE)) {
+            PostageMethodCosts.callBegins(classNumber, number, name);
+        }
+    }
+
+    /** That call returns. */
+    @DontInline
+    public static void callReturns(int classNumber, int number) {
+        if (!pop(recentMeter(), classNumber, number, 0)) {
+            PostageMethodCosts.ends(classNumber, number, false);
+        }
+    }
+
+    /** A method or lambda returns. This also does the work of {@link PostageCounters#add(int, int, int)} for it. */
+    @DontInline
+    public static void returns(int instructions, int classNumber, int slot, int number) {
+        int place = PostageHotSlots.place(classNumber, slot);
+        PostageThread state = recentState();
+        if (place > 0
+                && state.bufferedThread == Thread.currentThread()
+                && pop(state.methodMeter, classNumber, number, instructions & UNSIGNED)) {
+            addToBuffer(state.buffer, place, instructions & UNSIGNED);
+        } else {
+            returnsSlowly(instructions, classNumber, slot, number);
+        }
+    }
+
+    /** A leaf begins. C2 inlines this and {@link #leafReturns}, whose arguments are constants. */
+    public static void leafBegins(int classNumber, int number, String name) {
+        PostageMethodMeter meter = recentMeter();
+        int row = meter != null && meter.leaf == 0 ? meter.find(classNumber, number) : 0;
+        if (row == 0 || meter.cells[row + DEPTH] != 0 || (isExclusive(meter.stack[meter.top]) && hasWorked(meter))) {
+            begins(classNumber, number, name);
+        } else {
+            meter.cells[row + CALLS]++;
+            meter.leaf = row;
+        }
+    }
+
+    /** As {@link #returns}, for a leaf. */
+    public static void leafReturns(int instructions, int classNumber, int slot, int number) {
+        int place = PostageHotSlots.place(classNumber, slot);
+        PostageThread state = recentState();
+        PostageMethodMeter meter = state.methodMeter;
+        if (place <= 0 || state.bufferedThread != Thread.currentThread() || meter == null || meter.leaf <= 0) {
+            returns(instructions, classNumber, slot, number);
+            return;
+        }
+        long amount = instructions & UNSIGNED;
+        addToBuffer(state.buffer, place, amount);
+        meter.instructions += amount;
+        meter.cells[meter.leaf + INSTRUCTIONS] += amount;
+        meter.starts[meter.top * TOTALS + STOPWATCH] += amount;
+        if (PostageMethodCosts.byLine) {
+            meter.cells[meter.leaf + OWN] += meter.ofSlice ? amount : 0;
+            meter.starts[meter.top * TOTALS] += isExclusive(meter.stack[meter.top]) ? amount : 0;
+        }
+        meter.afterMock = -1;
+        meter.leaf = 0;
+    }
+
+    /** Work is about to be counted that may be inside a leaf. */
+    @DontInline
+    public static void interrupt() {
+        PostageMethodMeter meter = PostageMethodCosts.on ? PostageThreads.current().methodMeter : null;
+        if (meter != null) {
+            meter.openLeaf();
+        }
+    }
+
+    @DontInline
+    private static void returnsSlowly(int instructions, int classNumber, int slot, int number) {
+        interrupt();
+        PostageCounters.add(instructions, classNumber, slot);
+        PostageMethodCosts.ends(classNumber, number, false);
+    }
+
+    /** It may be another thread's. */
+    @ForceInline
+    private static PostageThread recentState() {
+        return PostageThreads.RECENT[PostageThreads.recentIndex(Thread.currentThread())];
+    }
+
+    /** The current thread's meter; null if it has none, or if finding it would take a search. */
+    @ForceInline
+    private static PostageMethodMeter recentMeter() {
+        PostageThread state = recentState();
+        return state.thread == Thread.currentThread() ? state.methodMeter : null;
+    }
+
+    @ForceInline
+    private static void addToBuffer(long[] buffer, int place, long amount) {
+        UNSAFE.putLong(buffer, PostageBuffers.base + (long) Long.BYTES * (place >> PostageBuffers.BLOCK_BITS), 1);
+        long offset = PostageBuffers.base + (long) Long.BYTES * place;
+        UNSAFE.putLong(buffer, offset, UNSAFE.getLong(buffer, offset) + amount);
+    }
+
+    /** Returns false, and changes nothing, if the call needs the plain path. */
+    @ForceInline
+    private static boolean push(PostageMethodMeter meter, int classNumber, int number, int counted, int flags) {
+        int row = meter != null && meter.leaf == 0 ? meter.find(classNumber, number) : 0;
+        if (row == 0 || meter.top + 1 == meter.stack.length) {
+            return false;
+        }
+        int caller = meter.top;
+        if (isExclusive(meter.stack[caller])) {
+            if (!hasOrdinaryCost(meter)) {
+                return false;
+            }
+            charge(meter);
+        }
+
+        int outermost = meter.cells[row + DEPTH]++ == 0 ? 1 : 0;
+        meter.cells[row + counted] += outermost;
+        meter.starts[caller * TOTALS + STOPWATCH] -= meter.instructions;
+        meter.stack[caller + 1] = row << FLAG_BITS | flags | outermost * OUTERMOST;
+        meter.startCharging(caller + 1, row);
+        meter.top = caller + 1;
+        meter.mainFrames++;
+        meter.afterMock = -1;
+        return true;
+    }
+
+    /** The same for the end of a call, which has run so many instructions of its own that are not counted yet. */
+    @ForceInline
+    private static boolean pop(PostageMethodMeter meter, int classNumber, int number, long own) {
+        if (meter == null || meter.leaf != 0 || meter.top == 1 || !hasOrdinaryCost(meter)) {
+            return false;
+        }
+        int caller = meter.top - 1;
+        int frame = meter.stack[caller + 1];
+        int row = frame >> FLAG_BITS;
+        if (meter.keys[row / WIDTH] != ((long) classNumber << Integer.SIZE | number)
+                || (meter.stack[caller] & NOT_MAIN) != 0) {
+            return false;
+        }
+
+        meter.instructions += own;
+        if (PostageMethodCosts.byLine && meter.ofSlice) {
+            meter.cells[row + OWN] += own;
+        }
+        if ((frame & OUTERMOST) != 0 || isExclusive(frame)) {
+            charge(meter);
+        }
+        meter.cells[row + DEPTH]--;
+        meter.top = caller;
+        meter.mainFrames--;
+        if (isExclusive(meter.stack[caller])) {
+            meter.startCharging(caller, meter.stack[caller] >> FLAG_BITS);
+        }
+        meter.starts[caller * TOTALS + STOPWATCH] += meter.instructions;
+        return true;
+    }
+
+    /** Whether the frame on top is only charged for instructions, objects and arrays, and is no first use. */
+    @ForceInline
+    private static boolean hasOrdinaryCost(PostageMethodMeter meter) {
+        return meter.top > meter.framesWithRare
+                && !(isExclusive(meter.stack[meter.top]) && meter.oneTimeSteps >= ONE_TIME_STEPS_OF_FIRST_USE);
+    }
+
+    /** Whether anything has happened since the exclusive frame on top began to be charged. */
+    private static boolean hasWorked(PostageMethodMeter meter) {
+        return meter.instructions != meter.starts[meter.top * TOTALS]
+                || meter.objects != meter.starts[meter.top * TOTALS + 1]
+                || meter.oneTimeSteps != 0;
+    }
+
+    @ForceInline
+    private static void charge(PostageMethodMeter meter) {
+        int row = meter.stack[meter.top] >> FLAG_BITS;
+        int start = meter.top * TOTALS;
+        meter.cells[row + INSTRUCTIONS] += meter.instructions - meter.starts[start];
+        if (meter.objects != meter.starts[start + 1] || meter.arrayBytes != meter.starts[start + 2]) {
+            meter.cells[row + OBJECTS] += meter.objects - meter.starts[start + 1];
+            meter.cells[row + ARRAY_BYTES] += meter.arrayBytes - meter.starts[start + 2];
+        }
+    }
+}
