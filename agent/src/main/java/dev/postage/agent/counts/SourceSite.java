@@ -45,8 +45,16 @@ public record SourceSite(String file, int line, String digest, String callee) {
             return Optional.empty();
         }
         String[] fields = descriptor.split(SEPARATOR, -1);
-        return fields.length == FIELDS && fields[2].matches("[0-9]{1,9}")
+        return fields.length == FIELDS && isLine(fields[2])
                 ? Optional.of(new SourceSite(fields[1], Integer.parseInt(fields[2]), fields[3], fields[4]))
                 : Optional.empty();
+    }
+
+    private static boolean isLine(String text) {
+        boolean digits = !text.isEmpty() && text.length() < 10;
+        for (int i = 0; digits && i < text.length(); i++) {
+            digits = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        }
+        return digits;
     }
 }

@@ -2,7 +2,6 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.runs.ServiceRow;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +19,7 @@ import java.util.stream.Collectors;
 public record BaselineFile(String name, boolean exists, SortedMap<String, Recorded> scenarios) {
 
     public BaselineFile {
-        scenarios = Collections.unmodifiableSortedMap(new TreeMap<>(scenarios));
+        scenarios = IndexedEntries.copyOf(scenarios);
     }
 
     /** A file that holds these costs. */

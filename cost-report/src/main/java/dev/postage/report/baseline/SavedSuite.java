@@ -3,6 +3,7 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.MainResources;
 import dev.postage.report.cost.code.SavedCode;
 import dev.postage.report.cost.code.TestData;
 import dev.postage.report.cost.suite.OutsideWork;
@@ -54,6 +55,10 @@ public record SavedSuite(
     static final String FAILED = "_failed";
 
     private static final Pattern DESCRIPTOR_AND_PHASE = Pattern.compile("(\\(\\S*\\)\\[*([A-Z]|L\\S+;))? \\w+$");
+
+    public SavedSuite {
+        details = IndexedEntries.copyOf(details);
+    }
 
     /**
      * What an entry says besides its totals.
@@ -208,11 +213,15 @@ public record SavedSuite(
 
     /** The same without its drift. */
     public Optional<Entry> findAsWritten(TestCost test, Phase phase) {
-        return test.names().stream()
-                .map(name -> key(name, test.method().descriptor(), phase))
-                .filter(key -> file.scenarios().containsKey(key))
-                .findFirst()
-                .map(key -> new Entry(key, file.scenarios().get(key), Optional.ofNullable(details.get(key))));
+        // every rule asks this for every test, so it avoids streams
+        for (String name : test.names()) {
+            String key = key(name, test.method().descriptor(), phase);
+            Recorded costs = file.scenarios().get(key);
+            if (costs != null) {
+                return Optional.of(new Entry(key, costs, Optional.ofNullable(details.get(key))));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Gives each row what its entry covers, which may include scaffolding, or lack the work of other threads. */
@@ -366,7 +375,9 @@ public record SavedSuite(
 
     /** The main resources that have changed since, as in {@code MainResources.changesSince}. */
     public List<CodeChange> changedResources(SuiteCost suite) {
-        return suite.code().files().resources().changesSince(code.inventory().resources(), hasItsModulesIn(suite));
+        MainResources now = suite.code().files().resources();
+        MainResources before = code.inventory().resources();
+        return now.equals(before) ? List.of() : now.changesSince(before, hasItsModulesIn(suite));
     }
 
     /** Whether few rows are absent, or only those of classes that the run has loaded. */

@@ -11,6 +11,17 @@ import java.util.TreeMap;
  * @param label the type's key, followed by the argument in parentheses if the type takes one
  */
 record ExtraMetric(MetricType type, String label) implements MetricId {
+    // the generated methods go through method handles, which are slow without the optimising compiler
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ExtraMetric metric && type == metric.type && label.equals(metric.label);
+    }
+
+    @Override
+    public int hashCode() {
+        return label.hashCode();
+    }
+
     @Override
     public String displayName() {
         return label;

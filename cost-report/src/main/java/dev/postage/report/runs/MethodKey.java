@@ -37,6 +37,20 @@ public record MethodKey(String className, String name, String descriptor) implem
         return name.isEmpty() && className.startsWith(ALLOCATED);
     }
 
+    // the generated methods go through method handles, which are slow without the optimising compiler
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof MethodKey key
+                && name.equals(key.name)
+                && className.equals(key.className)
+                && descriptor.equals(key.descriptor);
+    }
+
+    @Override
+    public int hashCode() {
+        return (className.hashCode() * 31 + name.hashCode()) * 31 + descriptor.hashCode();
+    }
+
     @Override
     public int compareTo(MethodKey other) {
         int order = compare(className, other.className);

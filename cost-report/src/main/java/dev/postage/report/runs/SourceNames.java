@@ -1,5 +1,7 @@
 package dev.postage.report.runs;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -12,6 +14,9 @@ public final class SourceNames {
     private static final Pattern NUMBER =
             Pattern.compile("(\\$(?:lambda-|tjp_|AjcClosure)?|_closure|_aroundBody)[0-9]+");
 
+    /** Each test repeats the names of the methods that it ran. */
+    private static final Map<String, String> STABLE = new ConcurrentHashMap<>();
+
     private SourceNames() {}
 
     /** The method without the numbers in its class, name and descriptor. */
@@ -21,8 +26,7 @@ public final class SourceNames {
 
     /** The name of a class, type or method without its numbers. */
     public static String stable(String name) {
-        boolean generated = name.indexOf('$') >= 0 || name.contains("_aroundBody");
-        return generated && hasDigit(name) ? NUMBER.matcher(name).replaceAll("$1N") : name;
+        return STABLE.computeIfAbsent(name, any -> NUMBER.matcher(name).replaceAll("$1N"));
     }
 
     /** The name of the method that AspectJ has moved code out of; any other name stays as it is. */
@@ -39,15 +43,5 @@ public final class SourceNames {
     /** Whether a class has only a number for a name. People know its code by file and line. */
     public static boolean isAnonymous(String className) {
         return stable(className).endsWith("$N");
-    }
-
-    /** Spares most names of nested classes the regular expression. */
-    private static boolean hasDigit(String name) {
-        for (int i = 0; i < name.length(); i++) {
-            if (name.charAt(i) >= '0' && name.charAt(i) <= '9') {
-                return true;
-            }
-        }
-        return false;
     }
 }

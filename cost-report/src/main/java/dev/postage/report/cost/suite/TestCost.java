@@ -94,7 +94,9 @@ public record TestCost(
 
     /** The names that limits and baselines may use: {@code package.Class.method} by source name, then by JVM name. */
     public List<String> names() {
-        return List.of(nameOf(method), nameOf(new MethodKey(method.className(), jvmName, "")));
+        String name = nameOf(method);
+        return List.of(
+                name, jvmName.equals(method.name()) ? name : nameOf(new MethodKey(method.className(), jvmName, "")));
     }
 
     /** The name of a row, such as {@code shop.TillTest.adds} or {@code POST /orders}. */
