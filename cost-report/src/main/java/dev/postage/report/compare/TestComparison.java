@@ -9,6 +9,7 @@ import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.compare.methods.GeneratedFiles;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.methods.QueryComparison;
 import dev.postage.report.compare.sides.Findings;
@@ -33,6 +34,7 @@ import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,12 +98,15 @@ record TestComparison(
         Optional<SavedSuites> cached = cachedBase(suites);
         Optional<CountedSuites> counted = cached.isPresent() ? Optional.empty() : Optional.of(count(base));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
-        return judge(
-                new MovedTests(before, suites),
-                counted,
-                checkout.movedToNewerJdk() ? count(now) : suites,
-                marks,
-                findings);
+        GeneratedFiles generated = GeneratedFiles.in(
+                before.code().editsIn(suites.classes()),
+                checkout.changedFileNames(base, now),
+                checkout.unchangedFileNames(base, now));
+        generated.note().ifPresent(findings.notes()::add);
+        // the agent only counts by line in the files that it was told about
+        Files.write(changedFiles(), generated.names(), StandardOpenOption.APPEND);
+        boolean countsAgain = checkout.movedToNewerJdk() || !generated.names().isEmpty();
+        return judge(new MovedTests(before, suites), counted, countsAgain ? count(now) : suites, marks, findings);
     }
 
     /** @param counted the base's run; empty if its counts came from the cache */

@@ -38,6 +38,7 @@ public final class WasteSearch {
     public List<Waste> in(ChangedLineWaste method, RepeatedWork repeats) {
         return repeats.addTo(method.find(), method).stream()
                 .filter(waste -> !isMarked(waste.line()))
+                .map(this::notingGenerated)
                 .toList();
     }
 
@@ -53,10 +54,18 @@ public final class WasteSearch {
                         repeats.addTo(byRules, tree, classes::codeOf).stream(), libraries.waste().stream())
                 .filter(each -> !failing || !each.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
                 .filter(each -> !isMarked(each))
+                .map(this::notingGenerated)
                 .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))
                 .toList();
         return lines.withWaste(
                 repeats.notingOverlap(waste), libraries.hotSpots(cost.figures().messages()));
+    }
+
+    private Waste notingGenerated(Waste waste) {
+        return sources.isGenerated(waste.line().className(), waste.line().file())
+                ? new Waste(
+                        waste.rule(), waste.line(), waste.remedy() + " This file is generated, so change its source.")
+                : waste;
     }
 
     /** Whether a comment silences its line, or the line that pays for it. */

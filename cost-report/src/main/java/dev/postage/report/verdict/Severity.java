@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ranks broken limits by what they cost the user. A worse complexity, a leak, more queries and new waits come first. Otherwise the
+ * Ranks broken limits by what they cost the user. A worse complexity, a leak, more queries, threads and waits come first. Otherwise the
  * work does, unless it has grown too little to explain another metric.
  */
 public final class Severity {
@@ -39,6 +39,7 @@ public final class Severity {
             MetricType.HTTP_CALLS,
             MetricType.SQL_COMMITS,
             MetricType.SOCKET_CONNECTIONS,
+            MetricType.THREADS_STARTED,
             MetricType.SOCKET_ROUND_TRIPS,
             MetricType.SOCKET_WRITES_DELAYED,
             MetricType.SQL_MICROS,

@@ -77,7 +77,7 @@ final class RepeatedWorkIT {
                 public static void files(String s) throws Exception {
                     new java.io.FileInputStream("pom.xml").close(); // opens the same file
                     java.nio.file.Path pom = java.nio.file.Path.of(".", "pom.xml");
-                    java.nio.file.Files.readAllLines(pom); // never varied
+                    java.nio.file.Files.readAllLines(pom); // opens the same file
                     new Parsed(s);
                     new Parsed(s); // same input
                 }
@@ -198,6 +198,47 @@ final class RepeatedWorkIT {
                 .noneMatch(waste ->
                         List.of("validate", "rules").contains(waste.line().method()));
         assertThat(json).doesNotContain("hunter");
+    }
+
+    @Test
+    void namesAFileThatALibraryReadsForEachCallBesideAStressTest() throws Exception {
+        ShopProject shop = project("""
+                package app;
+                import java.io.*;
+                public class Work {
+                    static final javax.xml.parsers.DocumentBuilder XML = builder();
+                    final File file = new File("pom.xml");
+                    public int same(int n) throws Exception { return n + XML.parse(file).getChildNodes().getLength(); }
+                    public int given(File any) throws Exception { return XML.parse(any).getChildNodes().getLength(); }
+                    public void opens(int n) throws Exception { new RandomAccessFile("target/log", "rw").close(); }
+                    public void sorts(int[] all) { java.util.Arrays.sort(all); }
+                    static javax.xml.parsers.DocumentBuilder builder() {
+                        try {
+                            return javax.xml.parsers.DocumentBuilderFactory.newInstance().newDocumentBuilder();
+                        } catch (Exception e) { throw new Error(e); }
+                    }
+                }
+                """, """
+                Work work = new Work();
+                for (int n = 0; n < 5; n++) { work.same(n); work.given(new java.io.File("pom.xml")); work.opens(n); }
+                """);
+        shop.write("src/test/java/app/StressTest.java", """
+                package app;
+                public class StressTest {
+                    @org.junit.Test public void sorts() { new Work().sorts(new java.util.Random(1).ints(1 << 21).toArray()); }
+                }
+                """);
+
+        shop.postage("count", "--json", "../r.json").ends(0);
+
+        assertThat(ReportDocument.read(Files.readString(folder.resolve("r.json")))
+                        .suites()
+                        .get(0)
+                        .lines()
+                        .orElseThrow()
+                        .advice())
+                .map(waste -> waste.line().method() + ": " + waste.problem())
+                .containsExactly("same: Calls DocumentBuilder.parse, which opens the same file each time");
     }
 
     @Test

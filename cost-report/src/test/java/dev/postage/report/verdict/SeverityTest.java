@@ -27,6 +27,22 @@ final class SeverityTest {
     }
 
     @Test
+    void newThreadsLeadTheirSideEffects() throws Exception {
+        Cost before =
+                copying(100).with("threads.started", 0).with("bytes.direct", 0).cost();
+        Cost now = copying(100)
+                .instructions(3_000)
+                .with("threads.started", 2)
+                .with("bytes.direct", 8_256)
+                .cost();
+        Verdict verdict = judge(List.of(), before).judge(now, List.of()).verdict();
+
+        assertThat(Severity.ranked(((Verdict.Breach) verdict).broken()))
+                .map(check -> check.limit().measure().displayName())
+                .startsWith("threads.started", "instructions");
+    }
+
+    @Test
     void theUsersOwnLimitLeadsAmongTheCostliestMetrics() throws Exception {
         assertThat(worst(List.of())).isEqualTo("sql.statements");
         assertThat(worst(limits("http.calls<=1"))).isEqualTo("http.calls");

@@ -131,6 +131,7 @@ final class NativeWork {
             case "yield", "yield0", "availableProcessors", "start0", "interrupt0", "setNativeName", "setPriority0" ->
                 BuiltInMetric.WORK_SYSTEM_CALL;
             case "intern",
+                    "clearInterruptEvent",
                     "holdsLock",
                     "isAlive",
                     "fillInStackTrace",

@@ -152,7 +152,7 @@ public final class ProgramOptions {
         String name = name(words, console)
                 .orElseThrow(() -> new UsageException(
                         "no main class or jar given. After '--', give the arguments that you would pass to 'java', as in: "
-                                + example()));
+                                + example() + orForBuild(words)));
         Program program = new Program(words, console.directory(), inputs());
         Optional<Load> load = load(program);
         if (load.isEmpty() && StartScript.of(program).isPresent()) {
@@ -167,7 +167,8 @@ public final class ProgramOptions {
             throw new UsageException(
                     program.mentions(Load.PORT)
                             ? "a service needs a load: add --load with a shell command that sends {n} requests"
-                            : "the program's arguments contain no {n}: put it where the program expects the number of messages");
+                            : "the program's arguments contain no {n}: put it where the program expects the number of messages"
+                                    + orForBuild(words));
         }
         checkAscending();
         if (load.isPresent()) {
@@ -178,6 +179,15 @@ public final class ProgramOptions {
                     + " com.example.Import#row --follow");
         }
         return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
+    }
+
+    /** Ends an error about words that name no code, as those for Maven or Gradle do not. */
+    private String orForBuild(List<String> words) {
+        boolean forJava = words.isEmpty()
+                || words.stream().anyMatch(word -> word.matches("-(cp|classpath|jar|p|m)|--(class-path|module).*"));
+        return forJava || command.findOption("--tests") == null
+                ? ""
+                : ". To pass them to your build and count its tests, put --tests before '--'";
     }
 
     /** The plan stands for the benchmarks that JMH's arguments select; see {@link Benchmarks}. */

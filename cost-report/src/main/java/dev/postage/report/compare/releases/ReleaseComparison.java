@@ -39,9 +39,7 @@ public record ReleaseComparison(MeasuredRelease before, MeasuredRelease after, R
     public static ReleaseComparison of(
             ReleaseMeasurements releases, String before, String after, List<ScopedLimit> limits, Findings findings)
             throws LaunchException, IOException, InterruptedException {
-        // report a missing release before spending time on the other one
-        releases.jars(before);
-        releases.jars(after);
+        releases.check(before, after);
         releases.measureBoth(before, after);
         releases.meter().messages().fix();
         ThreadScope threads = ThreadScope.choose(

@@ -74,9 +74,22 @@ public final class ReleaseMeasurements {
      */
     public List<String> between(String first, String last) throws LaunchException, InterruptedException {
         List<String> between = repositories.between(first, last);
+        check(first, last);
+        return between;
+    }
+
+    /**
+     * Fetches two releases and compiles the program against them, so that a mistake shows before either is measured.
+     *
+     * @throws LaunchException if one does not exist, or the program does not compile against it
+     */
+    void check(String first, String last) throws LaunchException, InterruptedException {
         jars(first);
         jars(last);
-        return between;
+        // the later one is measured first, and so compiled at once
+        if (!program.sources().isEmpty()) {
+            plan(first);
+        }
     }
 
     /** The newest of each of the last minor releases, see {@link Repositories#minors}. */

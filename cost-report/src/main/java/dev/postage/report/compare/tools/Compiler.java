@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs a JDK's {@code javac}.
@@ -17,6 +19,7 @@ import java.util.Map;
  * @param directory the base of relative source paths
  */
 public record Compiler(Path home, Path directory) {
+    private static final int MOST_DETAILS = 3;
 
     /**
      * Compiles Java sources into a folder.
@@ -46,13 +49,27 @@ public record Compiler(Path home, Path directory) {
                         directory, Map.of(), home + " has no javac. Name a JDK with --java")
                 .run(command, cleanup);
         if (result.exitCode() != 0) {
-            throw new LaunchException("the sources do not compile against " + release + ": "
-                    + result.text()
-                            .lines()
-                            .filter(line -> line.contains("error: "))
-                            .findFirst()
-                            .orElse(result.text().strip()));
+            throw new LaunchException(
+                    "the sources do not compile against " + release + ": " + firstError(result.text()));
         }
+    }
+
+    /** Leaves out the quoted source, but keeps what javac adds below it, such as the missing symbol. */
+    static String firstError(String output) {
+        List<String> lines =
+                output.lines().dropWhile(line -> !line.contains("error: ")).toList();
+        if (lines.isEmpty()) {
+            return output.strip();
+        }
+        Stream<String> details = lines.stream()
+                .skip(1)
+                .takeWhile(line -> !line.contains("error: "))
+                .dropWhile(line -> !line.strip().equals("^"))
+                .skip(1)
+                .takeWhile(line -> line.startsWith(" "))
+                .limit(MOST_DETAILS)
+                .map(line -> line.strip().replaceAll("\\s+", " "));
+        return Stream.concat(Stream.of(lines.get(0)), details).collect(Collectors.joining("; "));
     }
 
     private List<String> files(List<String> sources) throws LaunchException {

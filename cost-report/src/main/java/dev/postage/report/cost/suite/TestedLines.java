@@ -54,6 +54,9 @@ public final class TestedLines {
         long instructions;
         long objects;
         int leads;
+        /** The instructions of each row that runs it. */
+        final List<Long> rows = new ArrayList<>();
+
         long inRow;
         long inTopRow;
         String topRow = "";
@@ -129,8 +132,10 @@ public final class TestedLines {
                 charge(sum, use.cost().instructions(), use.cost().blocks(), touched);
             }
         }
-        long total = touched.stream().mapToLong(sum -> sum.inRow).sum();
+        // boxed once, for all lines
+        Long total = touched.stream().mapToLong(sum -> sum.inRow).sum();
         for (Sum sum : touched) {
+            sum.rows.add(total);
             sum.leads += sum.inRow >= Math.max(MIN_LEADING_COST, total / LEADING_SHARE) ? 1 : 0;
             if (sum.inRow > sum.inTopRow) {
                 sum.inTopRow = sum.inRow;
@@ -208,6 +213,21 @@ public final class TestedLines {
                 sum.topRow,
                 sum.inTopRow,
                 Optional.of(sum.leads).filter(tests -> tests >= MIN_LEADS));
+    }
+
+    /**
+     * The instructions of the rows that run a line, if none were larger than their median. {@link Long#MAX_VALUE} if none
+     * runs it.
+     */
+    public long inOrdinaryRows(LineCost line) {
+        return lines.entrySet().stream()
+                .filter(each -> each.getKey().line == line.line()
+                        && each.getKey().className.equals(line.className()))
+                .map(each -> each.getValue().rows.stream().sorted().toList())
+                .filter(rows -> !rows.isEmpty())
+                .mapToLong(rows -> rows.size() * rows.get((rows.size() - 1) / 2))
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** What each method cost with its callees, and each of its calls without the project's code, by stable key. */

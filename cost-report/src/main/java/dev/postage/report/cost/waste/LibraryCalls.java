@@ -11,6 +11,7 @@ import dev.postage.report.runs.SourceNames;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -46,6 +48,11 @@ public record LibraryCalls(
     private static final int MAX_DISABLED_FACTOR = 15;
 
     private static final Predicate<String> LOGS = WasteMatchers.LOGGING.asMatchPredicate();
+    private static final String ROUND_TRIPS = "socket.roundtrips";
+
+    private static final Pattern TRANSPORT =
+            Pattern.compile("(Stream|Socket|Channel|Reader|Buffer|Packet)[^.]*\\.[^.]*$");
+
     private static final String REMEDY = "Try a newer release, or tell its maintainers.";
 
     /** For each line whose cost goes into a library, by its position, the method and jar that most of that is in. */
@@ -65,8 +72,37 @@ public record LibraryCalls(
                             + " KB of buffers per message")
                     .ifPresent(spot -> spots.merge(
                             line, spot, (work, bytes) -> bytes.startsWith(work) ? bytes : work + " and " + bytes));
+            waitingIn(frames, messages).ifPresent(spot -> spots.put(line, spot));
         });
         return spots;
+    }
+
+    /**
+     * The method for which a library makes most of its round trips, if it makes several for each message. Those that all
+     * other requests use too rank last, and then the innermost wins.
+     */
+    private Optional<String> waitingIn(List<OwnCall.Frame> frames, long messages) {
+        long ofLine = frames.stream()
+                .mapToLong(frame -> frame.self().extra(ROUND_TRIPS))
+                .sum();
+        if (ofLine < WasteMatchers.MIN_REPEATS * messages) {
+            return Optional.empty();
+        }
+        List<Counts> inclusive = tree.inclusive();
+        Map<MethodKey, Long> everywhere = new HashMap<>();
+        for (int i = 0; i < inclusive.size(); i++) {
+            everywhere.merge(tree.calls().get(i).method(), inclusive.get(i).extra(ROUND_TRIPS), Long::sum);
+        }
+        return frames.stream()
+                .filter(frame -> frame.depth() > 0 && 2 * frame.inclusive().extra(ROUND_TRIPS) > ofLine)
+                .filter(frame -> !isTransport(frame.method().className() + "."
+                                + frame.method().name())
+                        && describe(frame.method()).isPresent())
+                .min(Comparator.comparing((OwnCall.Frame frame) -> everywhere.get(frame.method()))
+                        .thenComparingInt(frame -> -frame.depth()))
+                .map(frame -> describe(frame.method()).orElseThrow() + ", which waits for "
+                        + Math.round((double) frame.inclusive().extra(ROUND_TRIPS) / messages)
+                        + " round trips per message");
     }
 
     /** Of the library methods that have most of a cost on all paths, the one that leaves least to the others. */
@@ -92,6 +128,11 @@ public record LibraryCalls(
         return kept.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .map(top -> Map.entry(describe(top.getKey()).orElseThrow(), top.getValue()));
+    }
+
+    /** Whether every exchange passes through a method, given as {@code Class.method}, so that its name explains none. */
+    public static boolean isTransport(String method) {
+        return TRANSPORT.matcher(method).find();
     }
 
     /** The objects that libraries keep building, their deep exceptions, and their unused log arguments. */

@@ -179,9 +179,15 @@ public final class RepeatedWork {
                 .sorted(Comparator.comparing(site -> site.appendTo("")))
                 .flatMap(site -> findings.getOrDefault(site, List.of()).stream()
                         .filter(call -> call.kind() == RepeatedCall.Kind.QUERY || !hasEffect(sites.get(site)))
+                        .filter(call -> !onlyOpens(call, sites.get(site)))
                         .limit(1)
                         .map(call ->
                                 describe(call, sites.get(site).extra(MethodCost.ENTRIES), most.applyAsLong(site))));
+    }
+
+    /** A library that opens a file without reading it may be about to write it. */
+    private static boolean onlyOpens(RepeatedCall call, Counts cost) {
+        return call.kind() == RepeatedCall.Kind.FILE && call.instructions() > 0 && cost.extra("file.reads") == 0;
     }
 
     private static boolean hasEffect(Counts cost) {

@@ -24,7 +24,7 @@ final class HtmlListings {
 
     private record Place(Listing method, Row row) {
         String id() {
-            return method.id() + "-" + row.line();
+            return method.idOf(row.line());
         }
     }
 
@@ -32,13 +32,15 @@ final class HtmlListings {
         List<Place> top = listings.methods().stream()
                 .flatMap(method -> method.rows().stream().map(row -> new Place(method, row)))
                 .filter(place -> place.row.percent() > 1 || !place.row.notes().isEmpty())
-                .sorted(Comparator.comparing((Place place) -> place.row.notes().isEmpty())
+                .sorted(Comparator.comparing((Place place) -> !listings.order().contains(place.id()))
+                        .thenComparingInt(place -> listings.order().indexOf(place.id()))
+                        .thenComparing(place -> place.row.notes().isEmpty())
                         .thenComparingLong(place -> -place.row.percent()))
                 .limit(MAX_INDEXED)
                 .toList();
         Html index = top.isEmpty()
                 ? Html.EMPTY
-                : Html.each(top, HtmlListings::link).inBlock("nav aria-label=\"Lines by share of instructions\"");
+                : Html.each(top, HtmlListings::link).inBlock("nav aria-label=\"The lines that matter most\"");
         return index.then(Html.each(listings.methods(), HtmlListings::listing).inBlock("div"))
                 .inBlock("div class=\"source\"");
     }

@@ -3,8 +3,16 @@ package dev.postage.report.document.layout;
 import java.util.List;
 import java.util.Optional;
 
-/** The source of some methods, with the cost of each line. Only the HTML page shows it. */
-public record Listings(List<Listing> methods) implements Block {
+/**
+ * The source of some methods, with the cost of each line. Only the HTML page shows it.
+ *
+ * @param order the {@linkplain Listing#idOf IDs} of the lines that its index begins with
+ */
+public record Listings(List<Listing> methods, List<String> order) implements Block {
+    public Listings(List<Listing> methods) {
+        this(methods, List.of());
+    }
+
     /**
      * One method.
      *
@@ -20,7 +28,12 @@ public record Listings(List<Listing> methods) implements Block {
             String path,
             String missing,
             List<String> columns,
-            List<Row> rows) {}
+            List<Row> rows) {
+        /** The ID of one of its lines in the page. */
+        public String idOf(int line) {
+            return id + "-" + line;
+        }
+    }
 
     /**
      * One line.

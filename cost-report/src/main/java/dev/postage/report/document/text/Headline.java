@@ -105,6 +105,7 @@ public final class Headline {
             case SOCKET_ROUND_TRIPS -> "waits for " + counted;
             case WAITS -> "causes " + value + (value.equals("1") ? " sleep or timeout" : " sleeps or timeouts");
             case WAIT_MICROS -> "waits for " + value;
+            case THREADS_STARTED -> "starts " + MetricWords.counted(value, "threads");
             case LOCKS_SHARED, LOCKS_READ -> "takes " + counted;
             default -> "costs " + counted;
         };
@@ -144,19 +145,15 @@ public final class Headline {
         if (worst.phase() != Phase.STEADY || !measured.steady().has(time)) {
             return "";
         }
-        if (TimeNotes.unpricedWorkGrew(measured)) {
-            // one such call can take longer than everything that has a price
-            return ", plus more native calls of unknown cost";
-        }
-        if (worst.id().equals(time)) {
-            return "";
-        }
+        // one call without a price can take longer than everything that has one
+        boolean unpriced = TimeNotes.unpricedWorkGrew(measured);
         Amount now = measured.steady().of(time);
         return MetricFormatter.before(measured, time)
-                .filter(before ->
-                        before.compareTo(now) < 0 && !Durations.of(before).equals(Durations.of(now)))
+                .filter(before -> !worst.id().equals(time)
+                        && before.compareTo(now) < 0
+                        && !Durations.of(before).equals(Durations.of(now)))
                 .map(before -> (worst.id().type().isBuiltIn() ? " (CPU about " : " (about ") + Durations.of(before)
-                        + " -> " + Durations.of(now) + ")")
-                .orElse("");
+                        + (unpriced ? " -> at least " : " -> ") + Durations.of(now) + ")")
+                .orElse(unpriced ? ", plus more native calls of unknown cost" : "");
     }
 }

@@ -28,8 +28,12 @@ public final class Savings {
         return waste.hasKnownSaving() ? share : Math.max(share, NOTABLE);
     }
 
-    /** The problem, the remedy and the saving, as sentences. */
-    public static List<String> sentences(Waste waste, Counts total) {
+    /**
+     * The problem, the remedy and the saving, as sentences.
+     *
+     * @param shown the cost of the line beside which they appear; {@link Counts#ZERO} if there is none
+     */
+    public static List<String> sentences(Waste waste, Counts shown, Counts total) {
         List<String> sentences = new ArrayList<>(List.of(waste.problem() + ".", waste.remedy()));
         MetricId metric = metric(waste, total);
         long percent = Math.min(100, (share(metric, waste, total) + PERCENT / 2) / PERCENT);
@@ -37,10 +41,21 @@ public final class Savings {
             String what = metric == Metric.INSTRUCTIONS
                     ? "instructions"
                     : metric == Metric.BYTES ? "bytes" : "estimated time";
-            sentences.add(
-                    "Saves " + (waste.savesAtLeast() ? "at least " : "about ") + percent + " % of the " + what + ".");
+            sentences.add("Saves " + (waste.savesAtLeast() ? "at least " : "about ") + percent + " % of the " + what
+                    + otherLines(waste, metric, shown, total) + ".");
         }
         return sentences;
+    }
+
+    /** Explains a saving that is visibly larger than the share of its own line. */
+    private static String otherLines(Waste waste, MetricId metric, Counts shown, Counts total) {
+        long own = metric.of(shown);
+        if (own <= 0 || 100 * (metric.of(waste.line().counts()) - own) < metric.of(total)) {
+            return "";
+        }
+        return waste.savesAtLeast()
+                ? ", with the lines that configure and use the object"
+                : ", with the lines that it leads to";
     }
 
     /** Instructions, unless they would hide most of the saving. */

@@ -71,6 +71,13 @@ public final class SourceFiles {
                 .orElse(List.of());
     }
 
+    /** Whether the build has generated the file that {@link #find} finds. */
+    public boolean isGenerated(String className, String fileName) {
+        return find(className, fileName)
+                .filter(path -> GENERATED_FOLDER.matcher(path).find())
+                .isPresent();
+    }
+
     /** The source of a class, unless several modules have a file of that name in its package. */
     public Optional<SourceText> onlyText(String className, String fileName) {
         List<Path> files = forRelease(candidates(className, fileName), 0);

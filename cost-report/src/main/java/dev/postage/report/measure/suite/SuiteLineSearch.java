@@ -42,7 +42,7 @@ public record SuiteLineSearch(
     private static final int MAX_LINES = 30;
     private static final int MAX_METHODS = 12;
 
-    /** Waste must take one part in this many of the main code's instructions. */
+    /** Waste must take one part in this many of the main code's instructions, in all tests or in those that run it. */
     private static final int MIN_SHARE = 200;
 
     /** The suite must have been counted by line. */
@@ -62,7 +62,8 @@ public record SuiteLineSearch(
         List<Waste> advice = advice(suite, tested, all, repeats)
                 .filter(waste -> !waste.hasKnownSaving()
                         || leading.contains(waste.line().position())
-                        || MIN_SHARE * waste.line().counts().instructions() >= total)
+                        || MIN_SHARE * waste.line().counts().instructions()
+                                >= Math.min(total, tested.inOrdinaryRows(waste.payer())))
                 .map(waste -> waste.with(waste.line().counts().retaining(MethodCost.OPERATIONS)))
                 .sorted(Comparator.comparingLong(waste -> -waste.line().counts().instructions()))
                 .toList();

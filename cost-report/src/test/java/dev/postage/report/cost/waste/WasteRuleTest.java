@@ -163,6 +163,20 @@ final class WasteRuleTest {
         assertThat(ListSearches.findIn(code.get(0))).hasSize(findings);
     }
 
+    @Test
+    void namesTheMethodOfALibraryThatWaitsForEachRow() {
+        int rows = call("lib.Rows#readAll", 10, work(100));
+        exchanges(below(rows, "lib.Column#lookUpType", work(100)), 200);
+        exchanges(rows, 10);
+
+        assertThat(libraries().hotSpots(10).values())
+                .containsExactly("Column.lookUpType (lib.jar), which waits for 20 round trips per message");
+    }
+
+    private void exchanges(int caller, int times) {
+        below(below(caller, "lib.Session#execute", work(100)), "lib.WireStream#fill", work("socket.roundtrips", times));
+    }
+
     private void compile(String body) throws IOException {
         String source = "import java.util.*; abstract class Till { java.util.logging.Logger log; List<String> list;"
                 + " org.slf4j.Logger fluent; Set<String> set; abstract String render(); void run() {" + body + "} }";

@@ -178,15 +178,21 @@ final class TimeReportTest {
     }
 
     @Test
-    void theHeadlineHasNoEstimateIfUnpricedCallsGrew() throws Exception {
+    void theHeadlineGivesALowerBoundIfUnpricedCallsGrew() throws Exception {
         Estimated before = copying(10_000).quantity(Work.UNPRICED, 1);
         Estimated now = copying(12_000).instructions(1_500);
 
         assertThat(TerminalReport.render(report(now.quantity(Work.UNPRICED, 1).after(before)), false))
                 .contains("50 % more work (about 10 µs -> 12 µs)");
         assertThat(TerminalReport.render(report(now.quantity(Work.UNPRICED, 2).after(before)), false))
-                .contains("50 % more work, plus more native calls of unknown cost")
-                .doesNotContain("(about");
+                .contains("50 % more work (about 10 µs -> at least 12 µs)");
+        assertThat(TerminalReport.render(
+                        report(copying(10_000)
+                                .instructions(1_500)
+                                .quantity(Work.UNPRICED, 2)
+                                .after(before)),
+                        false))
+                .contains("50 % more work, plus more native calls of unknown cost");
     }
 
     @Test

@@ -2,7 +2,9 @@ package dev.postage.report.document.section.diagnosis;
 
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.waste.LibraryCalls;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.SourceLines;
 import dev.postage.report.document.layout.Block;
@@ -58,12 +60,14 @@ record Blame(Measured measured, Culprits culprits) {
     /** One or two lines, and the call path of the first. Empty unless they are known to have grown. */
     Content opening() {
         List<LineCost> named = named();
+        boolean waits = LineFormatter.leadingMetric(measured, culprits).type() == MetricType.SOCKET_ROUND_TRIPS;
         Content content = new Content();
         named.forEach(line -> {
             content.add(new Block.Paragraph(text(line)));
             if (line.equals(named.get(0))) {
                 List<String> below = line.callees().stream()
                         .dropWhile(name -> (line.description() + " ").contains(" " + name + " "))
+                        .filter(name -> !waits || !LibraryCalls.isTransport(name))
                         .toList();
                 content.indented(path("via ", line.callers(), true).add(path("into ", below, false)));
             }

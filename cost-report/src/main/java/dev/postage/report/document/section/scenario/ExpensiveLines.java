@@ -66,7 +66,8 @@ public final class ExpensiveLines {
             Stream<List<String>> library = advice.isEmpty()
                     ? line.callees().stream().map(method -> List.of("Most of that is in " + method + "."))
                     : Stream.empty();
-            return Stream.concat(library, advice.stream().map(waste -> Savings.sentences(waste, total(scenario))));
+            return Stream.concat(
+                    library, advice.stream().map(waste -> Savings.sentences(waste, line.counts(), total(scenario))));
         }
 
         /** I/O and native code take time with few instructions. */
@@ -195,7 +196,7 @@ public final class ExpensiveLines {
             Counts total = new Counts(suite.lines().instructions(), 0, 0);
             for (Waste waste : suite.lines().advice()) {
                 items.add(Text.code(waste.line().position())
-                        .then(": " + String.join(" ", Savings.sentences(waste, total))));
+                        .then(": " + String.join(" ", Savings.sentences(waste, Counts.ZERO, total))));
             }
         }
         return new Content()
@@ -220,6 +221,11 @@ public final class ExpensiveLines {
             content.labelled(scenario.name(), table.withoutEmptyColumns());
         }
         return content.toSection(TITLE, Tone.STRONG, prominence);
+    }
+
+    /** The lines of a scenario, as the terminal lists them. */
+    List<LineCost> inOrder(Measured scenario) {
+        return of(scenario, entries).stream().map(Entry::line).toList();
     }
 
     private static List<Entry> of(Measured scenario, List<Entry> some) {

@@ -3,6 +3,7 @@ package dev.postage.report.document.section.scenario;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.suite.TestedLines;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.MethodLines;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The methods that matter, with each line's cost, growth and advice beside its source. It is for the HTML page. */
 public final class SourceSection {
@@ -47,8 +49,15 @@ public final class SourceSection {
      * What the methods of a scenario or suite have in common.
      *
      * @param messages what the counts are divided by
+     * @param order the lines as the terminal lists them
      */
-    private record Subject(Counts total, long messages, List<Metric> metrics, List<Waste> advice, Culprits culprits) {}
+    private record Subject(
+            Counts total,
+            long messages,
+            List<Metric> metrics,
+            List<Waste> advice,
+            Culprits culprits,
+            List<LineCost> order) {}
 
     /** @param files looks up source files by name; empty to leave their text out */
     public SourceSection(ReportDocument report, Optional<Function<String, List<SourceText>>> files) {
@@ -58,22 +67,23 @@ public final class SourceSection {
 
     /** A result without the lines of whole methods gets a table of its most expensive ones. */
     public Section section() {
-        List<SuiteLineCosts> suites = report.suites().stream()
-                .flatMap(suite -> suite.lines().stream())
-                .toList();
+        List<TestedLineSections> suites = TestedLineSections.of(report);
         return report.measured().isEmpty() && !suites.isEmpty() ? ofSuites(suites) : ofScenarios();
     }
 
-    private Section ofSuites(List<SuiteLineCosts> suites) {
+    private Section ofSuites(List<TestedLineSections> suites) {
         Content content = new Content();
         for (int i = 0; i < suites.size(); i++) {
-            SuiteLineCosts lines = suites.get(i);
+            SuiteLineCosts lines = suites.get(i).lines();
             Subject subject = new Subject(
                     new Counts(lines.instructions(), 0, 0),
                     1,
                     List.of(Metric.INSTRUCTIONS, Metric.BLOCKS),
                     lines.advice(),
-                    Culprits.NONE);
+                    Culprits.NONE,
+                    suites.get(i).inOrder(/* all= */ false).stream()
+                            .map(TestedLines.Line::cost)
+                            .toList());
             content.add(listings("source-" + i, subject, lines.methods()));
         }
         return content.explanation(
@@ -87,9 +97,15 @@ public final class SourceSection {
     }
 
     private Listings listings(String id, Subject subject, List<MethodLines> methods) {
-        return new Listings(IntStream.range(0, methods.size())
+        List<Listings.Listing> listings = IntStream.range(0, methods.size())
                 .mapToObj(at -> listing(id + "-" + at, subject, methods.get(at)))
-                .toList());
+                .toList();
+        List<String> order = subject.order().stream()
+                .flatMap(line -> IntStream.range(0, methods.size())
+                        .filter(at -> methods.get(at).has(line))
+                        .mapToObj(at -> listings.get(at).idOf(line.line())))
+                .toList();
+        return new Listings(listings, order);
     }
 
     private Section ofScenarios() {
@@ -108,6 +124,7 @@ public final class SourceSection {
             return table.content().isEmpty() ? whyNone() : table;
         }
         Content content = new Content();
+        ExpensiveLines expensive = new ExpensiveLines(report);
         for (int i = 0; i < scenarios.size(); i++) {
             Measured scenario = scenarios.get(i);
             String id = "source-" + i;
@@ -116,7 +133,9 @@ public final class SourceSection {
                     scenario.messages(),
                     List.of(Metric.values()),
                     lines(scenario).advice(),
-                    scenario.culprits());
+                    scenario.culprits(),
+                    Stream.concat(scenario.culprits().lines().stream(), expensive.inOrder(scenario).stream())
+                            .toList());
             Listings listings = listings(id, subject, lines(scenario).methods());
             String name = scenario.name() + ": "
                     + Numbers.cost(scenario.steady().of(Metric.INSTRUCTIONS)) + " instructions per message";
@@ -192,7 +211,7 @@ public final class SourceSection {
                             subject.metrics().stream()
                                     .map(metric -> cell(metric, line, subject.messages()))
                                     .toList(),
-                            notes(subject, here)));
+                            notes(subject, here, line.counts())));
         }
         return new Listings.Listing(
                 method.className(),
@@ -228,7 +247,7 @@ public final class SourceSection {
         return Numbers.brief(Numbers.value(new Amount(total, messages)));
     }
 
-    private static List<Text> notes(Subject subject, Predicate<LineCost> here) {
+    private static List<Text> notes(Subject subject, Predicate<LineCost> here, Counts cost) {
         List<Text> notes = new ArrayList<>();
         Culprits culprits = subject.culprits();
         if (culprits.compared() && !culprits.cold() && culprits.lines().stream().anyMatch(here)) {
@@ -237,7 +256,7 @@ public final class SourceSection {
         }
         subject.advice().stream()
                 .filter(waste -> here.test(waste.line()) || here.test(waste.payer()))
-                .forEach(waste -> notes.add(Text.of(String.join(" ", Savings.sentences(waste, subject.total())))
+                .forEach(waste -> notes.add(Text.of(String.join(" ", Savings.sentences(waste, cost, subject.total())))
                         .in(Tone.WARNING)));
         return notes;
     }

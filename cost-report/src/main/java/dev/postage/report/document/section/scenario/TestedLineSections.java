@@ -71,6 +71,23 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
 
     /** The most expensive lines, and those whose advice saves most. On a page, they follow the source. */
     public Section lines(boolean all, boolean page) {
+        List<Line> shown = inOrder(all);
+        boolean advised =
+                lines.advice().stream().anyMatch(waste -> lineOf(waste).isPresent());
+        Table table = Table.light().listing(Content.SOURCE_LINE);
+        table.header()
+                .numbers("share", "calls", "per call")
+                .text(page ? new String[] {"line"} : new String[] {"line", "main cost"});
+        shown.forEach(line -> addRows(table, line, page));
+        return new Content()
+                .labelled(ExpensiveLines.TITLE + " in the tests" + ExpensiveLines.order(advised), table)
+                .explanation("Shares are of what your main code does in the tests, without one-time work."
+                        + " Production may use it differently. 'calls' counts a line's main call, and"
+                        + " 'per call' is in instructions. 'postage flame' shows where they go.")
+                .toUntitledSection(suite.withLabel(ExpensiveLines.TITLE), Prominence.LEAD);
+    }
+
+    List<Line> inOrder(boolean all) {
         Map<Line, Long> savings = new LinkedHashMap<>();
         lines.advice()
                 .forEach(waste -> lineOf(waste)
@@ -88,23 +105,12 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                 others,
                 Comparator.comparingLong(
                         line -> Math.max(line.cost().counts().instructions(), savings.getOrDefault(line, 0L))));
-        Table table = Table.light().listing(Content.SOURCE_LINE);
-        table.header()
-                .numbers("share", "calls", "per call")
-                .text(page ? new String[] {"line"} : new String[] {"line", "main cost"});
-        shown.forEach(line -> addRows(table, line, page));
-        lines.costliest().stream()
+        Stream<Line> leaders = lines.costliest().stream()
                 .filter(line -> line.leadsIn().isPresent())
                 .sorted(Comparator.comparingInt(line -> -line.leadsIn().orElseThrow()))
                 .filter(line -> !shown.contains(line))
-                .limit(USUAL_LEADERS)
-                .forEach(line -> addRows(table, line, page));
-        return new Content()
-                .labelled(ExpensiveLines.TITLE + " in the tests" + ExpensiveLines.order(!advised.isEmpty()), table)
-                .explanation("Shares are of what your main code does in the tests, without one-time work."
-                        + " Production may use it differently. 'calls' counts a line's main call, and"
-                        + " 'per call' is in instructions. 'postage flame' shows where they go.")
-                .toUntitledSection(suite.withLabel(ExpensiveLines.TITLE), Prominence.LEAD);
+                .limit(USUAL_LEADERS);
+        return Stream.concat(shown.stream(), leaders).toList();
     }
 
     private Optional<Line> lineOf(Waste waste) {
@@ -145,7 +151,8 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
         List<String> remarks = new ArrayList<>();
         lines.advice().stream()
                 .filter(waste -> lineOf(waste).equals(Optional.of(line)))
-                .forEach(waste -> remarks.addAll(Savings.sentences(waste, new Counts(lines.instructions(), 0, 0))));
+                .forEach(waste -> remarks.addAll(
+                        Savings.sentences(waste, line.cost().counts(), new Counts(lines.instructions(), 0, 0))));
         Tone tone = remarks.isEmpty() ? Tone.FAINT : Tone.WARNING;
         if (line.leadsIn().isPresent() && percent < SMALL_PERCENT) {
             remarks.add("A main cost in " + Numbers.whole(line.leadsIn().orElseThrow()) + " tests.");

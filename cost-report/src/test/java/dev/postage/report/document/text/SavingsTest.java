@@ -1,0 +1,28 @@
+package dev.postage.report.document.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.Counts;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.waste.Waste;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SavingsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rebuilt-object | 120 | Saves at least 12 % of the instructions.
+            rebuilt-object | 115 | Saves at least 12 % of the instructions.
+            rebuilt-object | 10  | Saves at least 12 % of the instructions, with the lines that configure and use the object.
+            repeated-work  | 10  | Saves about 12 % of the instructions, with the lines that it leads to.
+            """)
+    void explainsASavingThatExceedsItsLine(String rule, long ofLine, String sentence) {
+        LineCost line =
+                new LineCost("Till", "add", "Till.java", 3, "builds it", new Counts(120, 0, 0), Optional.empty());
+
+        assertThat(Savings.sentences(
+                        new Waste(rule, line, "Keep it."), new Counts(ofLine, 0, 0), new Counts(1_000, 0, 0)))
+                .containsExactly("Builds it.", "Keep it.", sentence);
+    }
+}
