@@ -5,7 +5,7 @@ import static dev.postage.agent.boot.PostageMethodMeter.FLAG_BITS;
 import static dev.postage.agent.boot.PostageMethodMeter.NOT_MAIN;
 import static dev.postage.agent.boot.PostageMethodMeter.ONE_TIME_STEPS_OF_FIRST_USE;
 import static dev.postage.agent.boot.PostageMethodMeter.OUTERMOST;
-import static dev.postage.agent.boot.PostageMethodMeter.STOPWATCH;
+import static dev.postage.agent.boot.PostageMethodMeter.TIMED;
 import static dev.postage.agent.boot.PostageMethodMeter.TOTALS;
 import static dev.postage.agent.boot.PostageMethodMeter.isExclusive;
 import static dev.postage.agent.boot.PostageMethodRows.ARRAY_BYTES;
@@ -88,38 +88,45 @@ public final class PostageFastPath {
         }
     }
 
-    /** A leaf begins. C2 inlines this and {@link #leafReturns}, whose arguments are constants. */
-    public static void leafBegins(int classNumber, int number, String name) {
-        PostageMethodMeter meter = recentMeter();
-        int row = meter != null && meter.leaf == 0 ? meter.find(classNumber, number) : 0;
-        if (row == 0 || meter.cells[row + DEPTH] != 0 || (isExclusive(meter.stack[meter.top]) && hasWorked(meter))) {
-            begins(classNumber, number, name);
-        } else {
-            meter.cells[row + CALLS]++;
-            meter.leaf = row;
+    /**
+     * A leaf begins. C2 inlines this and {@link #leafReturns}, whose other arguments are constants.
+     *
+     * @return what to pass to that method; null if the leaf has got a frame
+     */
+    public static PostageThread leafBegins(int classNumber, int number, String name) {
+        PostageThread state = recentState();
+        PostageMethodMeter meter = state.methodMeter;
+        if (state.bufferedThread == Thread.currentThread() && meter != null && meter.leaf == 0) {
+            int row = meter.find(classNumber, number);
+            if (row != 0 && cell(meter.cells, row + DEPTH) == 0 && !(PostageMethodCosts.byLine && hasWorked(meter))) {
+                meter.leaf = row;
+                return state;
+            }
         }
+        begins(classNumber, number, name);
+        return null;
     }
 
     /** As {@link #returns}, for a leaf. */
-    public static void leafReturns(int instructions, int classNumber, int slot, int number) {
+    public static void leafReturns(int instructions, int classNumber, int slot, int number, PostageThread state) {
         int place = PostageHotSlots.place(classNumber, slot);
-        PostageThread state = recentState();
-        PostageMethodMeter meter = state.methodMeter;
-        if (place <= 0 || state.bufferedThread != Thread.currentThread() || meter == null || meter.leaf <= 0) {
+        PostageMethodMeter meter = state == null ? null : state.methodMeter;
+        int row = meter == null ? 0 : meter.leaf;
+        if (place <= 0 || row <= 0) {
             returns(instructions, classNumber, slot, number);
             return;
         }
         long amount = instructions & UNSIGNED;
+        long[] cells = meter.cells;
         addToBuffer(state.buffer, place, amount);
+        add(cells, row + CALLS, 1);
+        add(cells, row + INSTRUCTIONS, amount);
         meter.instructions += amount;
-        meter.cells[meter.leaf + INSTRUCTIONS] += amount;
-        meter.starts[meter.top * TOTALS + STOPWATCH] += amount;
-        if (PostageMethodCosts.byLine) {
-            meter.cells[meter.leaf + OWN] += meter.ofSlice ? amount : 0;
-            meter.starts[meter.top * TOTALS] += isExclusive(meter.stack[meter.top]) ? amount : 0;
-        }
-        meter.afterMock = -1;
         meter.leaf = 0;
+        if (PostageMethodCosts.byLine) {
+            cells[row + OWN] += meter.ofSlice ? amount : 0;
+            meter.starts[meter.top * TOTALS] += meter.topHas(CALL_SITE) ? amount : 0;
+        }
     }
 
     /** Work is about to be counted that may be inside a leaf. */
@@ -154,8 +161,18 @@ public final class PostageFastPath {
     @ForceInline
     private static void addToBuffer(long[] buffer, int place, long amount) {
         UNSAFE.putLong(buffer, PostageBuffers.base + (long) Long.BYTES * (place >> PostageBuffers.BLOCK_BITS), 1);
-        long offset = PostageBuffers.base + (long) Long.BYTES * place;
-        UNSAFE.putLong(buffer, offset, UNSAFE.getLong(buffer, offset) + amount);
+        add(buffer, place, amount);
+    }
+
+    /** Has no bounds check. Arrays of cells only grow, and all buffers have room for all places. */
+    @ForceInline
+    private static long cell(long[] array, int index) {
+        return UNSAFE.getLong(array, PostageBuffers.base + (long) Long.BYTES * index);
+    }
+
+    @ForceInline
+    private static void add(long[] array, int index, long amount) {
+        UNSAFE.putLong(array, PostageBuffers.base + (long) Long.BYTES * index, cell(array, index) + amount);
     }
 
     /** Returns false, and changes nothing, if the call needs the plain path. */
@@ -175,12 +192,11 @@ public final class PostageFastPath {
 
         int outermost = meter.cells[row + DEPTH]++ == 0 ? 1 : 0;
         meter.cells[row + counted] += outermost;
-        meter.starts[caller * TOTALS + STOPWATCH] -= meter.instructions;
+
         meter.stack[caller + 1] = row << FLAG_BITS | flags | outermost * OUTERMOST;
         meter.startCharging(caller + 1, row);
         meter.top = caller + 1;
-        meter.mainFrames++;
-        meter.afterMock = -1;
+
         return true;
     }
 
@@ -194,7 +210,7 @@ public final class PostageFastPath {
         int frame = meter.stack[caller + 1];
         int row = frame >> FLAG_BITS;
         if (meter.keys[row / WIDTH] != ((long) classNumber << Integer.SIZE | number)
-                || (meter.stack[caller] & NOT_MAIN) != 0) {
+                || (meter.stack[caller] & (NOT_MAIN | TIMED)) != 0) {
             return false;
         }
 
@@ -207,11 +223,11 @@ public final class PostageFastPath {
         }
         meter.cells[row + DEPTH]--;
         meter.top = caller;
-        meter.mainFrames--;
+
         if (isExclusive(meter.stack[caller])) {
             meter.startCharging(caller, meter.stack[caller] >> FLAG_BITS);
         }
-        meter.starts[caller * TOTALS + STOPWATCH] += meter.instructions;
+
         return true;
     }
 
@@ -222,11 +238,12 @@ public final class PostageFastPath {
                 && !(isExclusive(meter.stack[meter.top]) && meter.oneTimeSteps >= ONE_TIME_STEPS_OF_FIRST_USE);
     }
 
-    /** Whether anything has happened since the exclusive frame on top began to be charged. */
+    /** Whether a call is on top, and anything has happened since it began to be charged. */
     private static boolean hasWorked(PostageMethodMeter meter) {
-        return meter.instructions != meter.starts[meter.top * TOTALS]
-                || meter.objects != meter.starts[meter.top * TOTALS + 1]
-                || meter.oneTimeSteps != 0;
+        return meter.topHas(CALL_SITE)
+                && (meter.instructions != meter.starts[meter.top * TOTALS]
+                        || meter.objects != meter.starts[meter.top * TOTALS + 1]
+                        || meter.oneTimeSteps != 0);
     }
 
     @ForceInline

@@ -189,7 +189,7 @@ public final class PostageMethodCosts {
         while (meter != null && meter.topHas(PostageMethodMeter.IN_SUPER_CALL)) {
             meter.pop(true);
             PostageScaffolding.follow(PostageThreads.current());
-            if (meter.mainFrames == 0) {
+            if (!meter.hasMainFrames()) {
                 PostageRepeats.endMessage(PostageThreads.current());
             }
         }
@@ -219,7 +219,7 @@ public final class PostageMethodCosts {
     public static void formatEnds() {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null) {
-            var unused = meter.swapFormatting(meter.readStopwatch());
+            var unused = meter.swapFormatting(meter.stopStopwatch());
         }
     }
 
@@ -233,7 +233,7 @@ public final class PostageMethodCosts {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null) {
             meter.setFlag(PostageMethodMeter.IN_LOGGER, false);
-            long logging = meter.readStopwatch();
+            long logging = meter.stopStopwatch();
             long formatting = meter.swapFormatting(0);
             // the test runner's stream costs nothing
             boolean written = logging == 0 || logging > DISABLED_LOGGER;

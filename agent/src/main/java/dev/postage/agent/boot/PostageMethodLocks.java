@@ -27,7 +27,7 @@ final class PostageMethodLocks {
      */
     static void takes(Object lock, boolean monitor, boolean longLived) {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
-        if (meter == null || meter.paused || meter.mainFrames == 0 || meter.topHas(PostageMethodMeter.IN_LOGGER)) {
+        if (meter == null || meter.paused || !meter.hasMainFrames() || meter.topHas(PostageMethodMeter.IN_LOGGER)) {
             return;
         }
         meter.openLeaf();

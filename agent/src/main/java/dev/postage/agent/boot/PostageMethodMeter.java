@@ -24,7 +24,8 @@ public final class PostageMethodMeter extends PostageMethodRows {
     static final int IN_RECORD = 16;
     static final int IN_LOGGER = 32;
     static final int OUTERMOST = 64;
-    static final int FLAG_BITS = 7;
+    static final int TIMED = 128;
+    static final int FLAG_BITS = 8;
 
     /** The value of {@link #leaf} that closes the fast path. */
     private static final int SLOW = -1;
@@ -32,7 +33,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
     private static final int RARE_TOTALS = WIDTH - LEFT_OUT;
 
     // After its running totals, a frame has its stopwatch and the instructions of the string that it formatted last.
-    static final int STOPWATCH = 3 + RARE_TOTALS;
+    private static final int STOPWATCH = 3 + RARE_TOTALS;
     private static final int FORMATTING = STOPWATCH + 1;
     static final int TOTALS = FORMATTING + 1;
 
@@ -48,8 +49,8 @@ public final class PostageMethodMeter extends PostageMethodRows {
     /** How many frames are on the stack. */
     public int top;
 
-    /** How many of them are the main code's. */
-    int mainFrames;
+    /** How many of them are not the main code's. */
+    private int otherFrames;
 
     /** Grows with each outermost call of the main code, and with each turn of another thread's loop. */
     long message;
@@ -70,7 +71,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
     /** How often one-time work has begun since an exclusive frame came to the top. */
     int oneTimeSteps;
 
-    /** The row of the leaf that is running. Otherwise 0 if the main code is on top and not paused, or {@link #SLOW}. */
+    /** The row of the leaf that is running. Otherwise 0 if the fast path is open, or {@link #SLOW}. */
     int leaf = SLOW;
 
     private long compilingBefore;
@@ -91,7 +92,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
         dropRows();
         leaf = SLOW;
         top = 0;
-        mainFrames = 0;
+        otherFrames = 0;
         locks = null;
         paused = false;
         framesWithRare = 0;
@@ -134,6 +135,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
     private void pushLeaf() {
         int row = leaf;
         leaf = 0;
+        cells[row + CALLS]++;
         long key = keys[row / WIDTH];
         push(rowFor((int) (key >>> Integer.SIZE), (int) key, names[row / WIDTH]), 0);
     }
@@ -157,7 +159,9 @@ public final class PostageMethodMeter extends PostageMethodRows {
         if (outermost || isExclusive(flags)) {
             startCharging(top + 1, row);
         }
-        if ((flags & NOT_MAIN) == 0 && mainFrames++ == 0) {
+        if ((flags & NOT_MAIN) != 0) {
+            otherFrames++;
+        } else if (!hasMainFrames()) {
             message++;
         }
         starts[top * TOTALS + STOPWATCH] -= instructions;
@@ -189,7 +193,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
         if ((frame & OUTERMOST) != 0 && thrown) {
             cells[row + THROWN]++;
         }
-        mainFrames -= (frame & NOT_MAIN) == 0 ? 1 : 0;
+        otherFrames -= (frame & NOT_MAIN) == 0 ? 0 : 1;
         cells[row + DEPTH]--;
         framesWithRare = framesWithRare < top ? framesWithRare : top - 1;
         if (isExclusive(stack[--top])) {
@@ -200,16 +204,24 @@ public final class PostageMethodMeter extends PostageMethodRows {
     }
 
     private void chooseNextPath() {
-        leaf = top > 0 && !topHas(NOT_MAIN) && !PostageFastPath.off ? 0 : SLOW;
+        leaf = top > 0 && !topHas(NOT_MAIN | TIMED) && afterMock < 0 && !PostageFastPath.off ? 0 : SLOW;
+    }
+
+    void mockReturned() {
+        afterMock = instructions;
+        leaf = SLOW;
     }
 
     /** Begins to measure a call that the innermost frame makes. */
     void startStopwatch() {
         starts[top * TOTALS + STOPWATCH] = instructions;
+        setFlag(TIMED, true);
+        leaf = SLOW;
     }
 
-    /** The instructions of that call so far, without the methods that have frames and all that they call. */
-    long readStopwatch() {
+    /** The instructions of that call, without the methods that have frames and all that they call. */
+    long stopStopwatch() {
+        setFlag(TIMED, false);
         return instructions - starts[top * TOTALS + STOPWATCH];
     }
 
@@ -300,12 +312,16 @@ public final class PostageMethodMeter extends PostageMethodRows {
 
     /** Charges all methods on the stack, in a column from {@link #LEFT_OUT} on. */
     void addRare(int column, long amount) {
-        if (mainFrames > 0) {
+        if (hasMainFrames()) {
             for (; framesWithRare < top; framesWithRare++) {
                 System.arraycopy(rare, 0, starts, (framesWithRare + 1) * TOTALS + 3, RARE_TOTALS);
             }
             rare[column - LEFT_OUT] += amount;
         }
+    }
+
+    boolean hasMainFrames() {
+        return top > otherFrames;
     }
 
     boolean isOnTop(int row) {

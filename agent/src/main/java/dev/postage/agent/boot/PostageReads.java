@@ -28,7 +28,7 @@ public abstract class PostageReads {
     /** @param what the item of a statement, or one of the constants */
     static void happens(int what) {
         PostageMethodMeter meter = recorder == null ? null : PostageThreads.current().methodMeter;
-        if (meter != null && meter.mainFrames > 0 && (what == MOCK ? mayMockLookUps : !meter.paused)) {
+        if (meter != null && meter.hasMainFrames() && (what == MOCK ? mayMockLookUps : !meter.paused)) {
             meter.openLeaf();
             PostageThread muted = PostageThreads.mute();
             try {

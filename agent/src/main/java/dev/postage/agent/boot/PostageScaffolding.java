@@ -29,7 +29,7 @@ public final class PostageScaffolding {
         PostageMethodMeter meter = PostageThreads.current().methodMeter;
         if (meter != null && meter.isOnTop(meter.find(classNumber, number))) {
             PostageMethodCosts.ends(classNumber, number, thrown);
-            meter.afterMock = meter.instructions;
+            meter.mockReturned();
         } else {
             PostageMethodCosts.ends(classNumber, number, thrown);
         }
@@ -63,7 +63,7 @@ public final class PostageScaffolding {
         PostageThread state = PostageThreads.current();
         if (state.methodMeter != null) {
             PostageRepeats.changes(PostageRepeats.BARRIER);
-            setScaffolding(state, state.setUp != null && state.methodMeter.mainFrames == 0);
+            setScaffolding(state, state.setUp != null && !state.methodMeter.hasMainFrames());
         }
     }
 
@@ -72,7 +72,7 @@ public final class PostageScaffolding {
     public static void mayForward() {
         PostageThread state = PostageThreads.current();
         if (state.methodMeter != null) {
-            setScaffolding(state, state.methodMeter.mainFrames == 0);
+            setScaffolding(state, !state.methodMeter.hasMainFrames());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.postage.agent.instrument.counting;
 
 import dev.postage.agent.instrument.plan.CounterCalls;
+import dev.postage.agent.instrument.plan.MeteredClass;
 import dev.postage.agent.instrument.plan.MethodPlan;
 import java.util.Arrays;
 import net.bytebuddy.jar.asm.Label;
@@ -54,6 +55,8 @@ public final class StackMapFrames implements CounterCalls.EntryFrame {
     private void insert(Object[] into, int at) {
         if (!plan.buffered()) {
             into[at] = "[J";
+        } else if (plan.callbacks().isLeaf()) {
+            into[at] = MeteredClass.THREAD;
         }
         if (plan.local()) {
             into[at + plan.inserted() - 1] = Opcodes.INTEGER;

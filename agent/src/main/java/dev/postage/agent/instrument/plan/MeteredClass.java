@@ -11,10 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
 
 /** Emits the calls that total the methods of one class with their callees. Each leaves the stack unchanged. */
 public final class MeteredClass {
     private static final String COSTS = "dev/postage/agent/boot/PostageMethodCosts";
+
+    /** The type of a leaf's {@linkplain MethodPlan#threadLocal added local}. */
+    public static final String THREAD = "dev/postage/agent/boot/PostageThread";
+
+    /** No constant, because the build only relocates whole names. */
+    private static final String THREAD_DESCRIPTOR = Type.getObjectType(THREAD).getDescriptor();
 
     private static final String LOG_ENDS = "logEnds";
     private static final String FORMAT_ENDS = "formatEnds";
@@ -125,8 +132,11 @@ public final class MeteredClass {
             if (entry.equals("begins") && !plan.constructor() && !family.equals(plan.className())) {
                 mv.visitLdcInsn(InclusiveCost.join(family, plan.name(), plan.descriptor())); // ..., family
                 CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;Ljava/lang/String;)V"); // (empty)
+            } else if (isLeaf()) {
+                CounterCalls.call(mv, FAST_PATH, "leafBegins", "(IILjava/lang/String;)" + THREAD_DESCRIPTOR); // thread
+                mv.visitVarInsn(Opcodes.ASTORE, plan.threadLocal()); // (empty)
             } else {
-                CounterCalls.call(mv, FAST_PATH, isLeaf() ? "leafBegins" : entry, "(IILjava/lang/String;)V"); // (empty)
+                CounterCalls.call(mv, FAST_PATH, entry, "(IILjava/lang/String;)V"); // (empty)
             }
         }
 
@@ -144,7 +154,12 @@ public final class MeteredClass {
         void returns(MethodVisitor mv) {
             CounterCalls.slot(mv, CounterCalls.NO_PAGE, plan.slot()); // instructions, class, slot
             CounterCalls.push(mv, numbers.get(name)); // instructions, class, slot, number
-            CounterCalls.call(mv, FAST_PATH, isLeaf() ? "leafReturns" : "returns", "(IIII)V"); // (empty)
+            if (isLeaf()) {
+                mv.visitVarInsn(Opcodes.ALOAD, plan.threadLocal()); // instructions, class, slot, number, thread
+                CounterCalls.call(mv, FAST_PATH, "leafReturns", "(IIII" + THREAD_DESCRIPTOR + ")V"); // (empty)
+            } else {
+                CounterCalls.call(mv, FAST_PATH, "returns", "(IIII)V"); // (empty)
+            }
         }
 
         /** The call of this row has returned. */

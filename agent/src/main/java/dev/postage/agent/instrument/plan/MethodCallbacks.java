@@ -159,6 +159,11 @@ public final class MethodCallbacks {
         meter.orElseThrow().returns(mv);
     }
 
+    /** Whether the method usually runs without a frame on the meter. */
+    public boolean isLeaf() {
+        return leaf;
+    }
+
     /** Emits what a leaf needs before it counts anything on its way. */
     public void interruptLeaf(MethodVisitor mv) {
         if (leaf) {

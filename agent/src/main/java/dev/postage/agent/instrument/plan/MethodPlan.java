@@ -158,7 +158,7 @@ public final class MethodPlan {
     /** Returns the instrumented method's maximum stack size. The handler needs at least one slot for the exception. */
     public int stack(int original, boolean probed) {
         if (buffered() && !probed && !facts.throwing && !callbacks.needStack()) {
-            return Math.max(original, 1) + CounterCalls.LEAST_STACK + (callbacks.countsOnReturn() ? 1 : 0);
+            return Math.max(original, 1) + CounterCalls.LEAST_STACK + (callbacks.countsOnReturn() ? 2 : 0);
         }
         return Math.max(original, 1) + (mayOverflow() ? CounterCalls.STACK : CounterCalls.SIGNED_STACK);
     }
@@ -169,7 +169,7 @@ public final class MethodPlan {
     }
 
     public int inserted() {
-        return (buffered() ? 0 : 1) + (local() ? 1 : 0);
+        return countLocal() - facts.maxLocals + (local() ? 1 : 0);
     }
 
     /**
@@ -180,8 +180,13 @@ public final class MethodPlan {
         return buffered() ? CounterCalls.NO_PAGE : facts.maxLocals;
     }
 
+    /** The local in which a leaf keeps its thread's counters. A leaf is buffered, and so has no page. */
+    int threadLocal() {
+        return facts.maxLocals;
+    }
+
     public int countLocal() {
-        return facts.maxLocals + (buffered() ? 0 : 1);
+        return facts.maxLocals + (buffered() && !callbacks.isLeaf() ? 0 : 1);
     }
 
     public boolean isThis(int variable) {

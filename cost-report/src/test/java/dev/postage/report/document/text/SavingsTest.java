@@ -2,9 +2,9 @@ package dev.postage.report.document.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.cost.Counts;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.runs.Counts;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
