@@ -63,7 +63,7 @@ final class CountedJvm {
         }
     }
 
-    /** The agent's options for the siblings that only tests depend on. A module without main code exists to test them. */
+    /** The agent's options for the siblings that only tests use. A module without main code exists to test them. */
     private String scaffolding(List<MavenProject> project) {
         if (!hasClasses(new File(module.getBuild().getOutputDirectory()))) {
             return "";

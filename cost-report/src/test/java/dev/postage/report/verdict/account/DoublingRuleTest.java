@@ -54,6 +54,18 @@ final class DoublingRuleTest {
         assertThat(rule.doubled(VALID)).contains(Metric.INSTRUCTIONS);
     }
 
+    @ParameterizedTest
+    @CsvSource({"shop.Flow$N, 1000, false", "shop.Flow$N, 9000, true", "shop.Flow, 1000, true"})
+    void leavesTheNoticeToALaterOperatorOnlyIfThatHasAllTheGrowth(String type, long after, boolean doubled) {
+        MethodKey operator = new MethodKey(type, "emit", "()V");
+        DoublingRule rule = rule(
+                Map.of(operator, cost(1, 200, 0), VALID, cost(1, 100, 0)),
+                Map.of(operator, cost(1, after, 0), VALID, cost(1, 900, 0)));
+
+        assertThat(rule.doubled(operator).isPresent()).isEqualTo(doubled);
+        assertThat(rule.doubled(VALID)).contains(Metric.INSTRUCTIONS);
+    }
+
     private static DoublingRule rule(Map<MethodKey, MethodCost> before, Map<MethodKey, MethodCost> after) {
         return new DoublingRule(new MethodWorkload(MethodWorkload.TESTS, before, after, after));
     }

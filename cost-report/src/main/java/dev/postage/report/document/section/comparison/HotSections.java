@@ -206,12 +206,13 @@ public final class HotSections {
         boolean inShard = ShardResult.in(report).isPresent();
         Map<String, Long> results = HotMethod.in(report).stream()
                 .collect(Collectors.groupingBy(method -> result(method, inShard), TreeMap::new, Collectors.counting()));
-        return Optional.of(results)
-                .filter(any -> !results.isEmpty())
-                .map(any -> PlainText.counted(HotMethod.in(report).size(), NOUN) + ": "
-                        + results.entrySet().stream()
-                                .map(each -> Numbers.whole(each.getValue()) + " " + each.getKey())
-                                .collect(Collectors.joining(", ")));
+        if (results.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(PlainText.counted(HotMethod.in(report).size(), NOUN) + ": "
+                + results.entrySet().stream()
+                        .map(each -> Numbers.whole(each.getValue()) + " " + each.getKey())
+                        .collect(Collectors.joining(", ")));
     }
 
     private static String result(HotMethod method, boolean inShard) {
