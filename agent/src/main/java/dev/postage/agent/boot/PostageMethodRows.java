@@ -63,6 +63,9 @@ public abstract class PostageMethodRows {
     /** The number of columns. */
     public static final int WIDTH = 32;
 
+    /** The offset of a row must fit into a frame, beside its flags. */
+    private static final int MOST_ROWS = (1 << 23) / WIDTH;
+
     /** The rows, one after the other. Row 0 is unused. */
     public long[] cells = new long[WIDTH];
 
@@ -100,6 +103,11 @@ public abstract class PostageMethodRows {
             offsets = copy(offsets, offsets.length, new int[2 * classNumber + 1][]);
         }
         offsets[classNumber] = withRoom(offsets[classNumber] == null ? new int[0] : offsets[classNumber], number);
+        if (rows == MOST_ROWS) {
+            PostageMethodCosts.overflowed = true;
+            offsets[classNumber][number] = WIDTH;
+            return;
+        }
         if (rows == names.length) {
             cells = copy(cells, rows * WIDTH, new long[2 * rows * WIDTH]);
             keys = copy(keys, rows, new long[2 * rows]);

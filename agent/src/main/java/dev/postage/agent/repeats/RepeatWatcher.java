@@ -5,6 +5,7 @@ import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.RepeatedCall;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -238,14 +239,26 @@ public final class RepeatWatcher extends PostageRepeats {
     protected void file(Object file) {
         PostageThread muted = PostageThreads.mute();
         try {
-            // a Path caches its string, which would save the program that work
-            message.opens(
-                    file instanceof Path path
-                            ? path.resolve(".").toString()
-                            : file instanceof ZipEntry entry ? entry.getName() : file);
+            if (file instanceof ZipEntry entry) {
+                message.opens(entry.getName(), entry.getCrc());
+            } else {
+                // a Path caches its string, which would save the program that work
+                String name =
+                        file instanceof Path path ? withoutDot(path.resolve(".").toString()) : (String) file;
+                message.opens(name, versionOf(new File(name)));
+            }
         } finally {
             PostageThreads.unmute(muted);
         }
+    }
+
+    private static String withoutDot(String path) {
+        return path.substring(0, Math.max(0, path.length() - 2));
+    }
+
+    /** A device or a file in {@code /proc} has no length, and is never the same twice. */
+    private static long versionOf(File file) {
+        return file.length() == 0 ? System.nanoTime() : StateDigest.mix(file.length(), file.lastModified());
     }
 
     @Override

@@ -47,7 +47,7 @@ final class WatchedCall {
     long output;
     long cost;
 
-    /** A digest of the names of the files that a library has opened for it; 0 for none. */
+    /** A digest of the names and versions of the files that a library has opened for it; 0 for none. */
     long files;
 
     /** A digest of the primitive static fields that it read. */

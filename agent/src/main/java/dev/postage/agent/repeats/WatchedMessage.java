@@ -231,10 +231,10 @@ final class WatchedMessage {
         }
     }
 
-    /** A file of this name is opened. */
-    void opens(Object name) {
+    /** A file is opened. Its version is a number that changes with its content. */
+    void opens(String name, long version) {
         if (open != null) {
-            open.files = StateDigest.mix(open.files, digest.of(name)) | 1;
+            open.files = StateDigest.mix(open.files, digest.of(name) + version) | 1;
         }
     }
 

@@ -167,7 +167,7 @@ final class WatchedSite {
     /**
      * Notes which files a library has opened for a call whose operands are fixed.
      *
-     * @param files a digest of their names; 0 if there were none, or if they may have changed
+     * @param files a digest of their names and versions; 0 if there were none, or if they may have changed
      * @param input a digest of the message's own input
      */
     void reads(long files, long cost, long input, WatchedSite enclosing) {
@@ -207,13 +207,14 @@ final class WatchedSite {
             lines.append(inputVaried && !outcomeVaried && !spoilt ? line(RepeatedCall.Kind.FILE, constant) : "");
             return;
         }
+
+        boolean pure = !spoilt && !resultChanged && resultLasted;
+        lines.append(line(RepeatedCall.Kind.QUERY, queries)).append(line(RepeatedCall.Kind.TEXT, text));
+        lines.append(pure ? line(RepeatedCall.Kind.REPEAT, repeats) : "");
         if (readerVaried && reads.times == reads.chances) {
             lines.append(line(RepeatedCall.Kind.FILE, reads));
             return;
         }
-        boolean pure = !spoilt && !resultChanged && resultLasted;
-        lines.append(line(RepeatedCall.Kind.QUERY, queries)).append(line(RepeatedCall.Kind.TEXT, text));
-        lines.append(pure ? line(RepeatedCall.Kind.REPEAT, repeats) : "");
         // a test may well build the same object each time
         boolean fixed = !outcomeVaried && (inputVaried || !has(RepeatedCall.OF_THIS));
         lines.append(pure && fixed ? line(RepeatedCall.Kind.CONSTANT, constant) : "");

@@ -20,6 +20,7 @@ import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.compare.suites.SuiteCounter;
+import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.code.MainCode;
 import dev.postage.report.cost.waste.Waste;
@@ -98,15 +99,24 @@ record TestComparison(
         Optional<SavedSuites> cached = cachedBase(suites);
         Optional<CountedSuites> counted = cached.isPresent() ? Optional.empty() : Optional.of(count(base));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
-        GeneratedFiles generated = GeneratedFiles.in(
-                before.code().editsIn(suites.classes()),
-                checkout.changedFileNames(base, now),
-                checkout.unchangedFileNames(base, now));
-        generated.note().ifPresent(findings.notes()::add);
-        // the agent only counts by line in the files that it was told about
-        Files.write(changedFiles(), generated.names(), StandardOpenOption.APPEND);
-        boolean countsAgain = checkout.movedToNewerJdk() || !generated.names().isEmpty();
+        boolean countsAgain = addGeneratedFiles(before, suites, findings) || checkout.movedToNewerJdk();
         return judge(new MovedTests(before, suites), counted, countsAgain ? count(now) : suites, marks, findings);
+    }
+
+    /** The agent only counts by line in the files that it is told about. Returns whether there are more of them now. */
+    private boolean addGeneratedFiles(SavedSuites before, CountedSuites suites, Findings findings)
+            throws LaunchException, IOException, InterruptedException {
+        List<String> changed = checkout.changedFileNames(base, now);
+        List<EditedMethod> candidates = GeneratedFiles.candidates(
+                before.code().editsIn(suites.classes()), changed, checkout.unchangedFileNames(base, now));
+        if (candidates.isEmpty()) {
+            return false;
+        }
+        SourceFiles sources = new SourceFiles(checkout.build(now).get(0).folder(), Map.of());
+        GeneratedFiles generated = GeneratedFiles.of(candidates, suites.suites().values(), sources, changed);
+        generated.note().ifPresent(findings.notes()::add);
+        Files.write(changedFiles(), generated.names(), StandardOpenOption.APPEND);
+        return !generated.names().isEmpty();
     }
 
     /** @param counted the base's run; empty if its counts came from the cache */

@@ -207,10 +207,12 @@ final class RepeatedWorkIT {
                 import java.io.*;
                 public class Work {
                     static final javax.xml.parsers.DocumentBuilder XML = builder();
+                    static final java.nio.file.Path STATUS = java.nio.file.Path.of("target/status");
                     final File file = new File("pom.xml");
                     public int same(int n) throws Exception { return n + XML.parse(file).getChildNodes().getLength(); }
                     public int given(File any) throws Exception { return XML.parse(any).getChildNodes().getLength(); }
                     public void opens(int n) throws Exception { new RandomAccessFile("target/log", "rw").close(); }
+                    public int status(int n) throws Exception { return n + java.nio.file.Files.readAllLines(STATUS).size(); }
                     public void sorts(int[] all) { java.util.Arrays.sort(all); }
                     static javax.xml.parsers.DocumentBuilder builder() {
                         try {
@@ -221,6 +223,7 @@ final class RepeatedWorkIT {
                 """, """
                 Work work = new Work();
                 for (int n = 0; n < 5; n++) { work.same(n); work.given(new java.io.File("pom.xml")); work.opens(n); }
+                for (int n = 1; n < 6; n++) { java.nio.file.Files.writeString(Work.STATUS, "up\\n".repeat(n)); work.status(n); }
                 """);
         shop.write("src/test/java/app/StressTest.java", """
                 package app;

@@ -67,6 +67,9 @@ public final class Escapes {
     }
 
     private static String keepingSpaces(String value) {
+        if (isPlainAscii(value)) {
+            return value;
+        }
         StringBuilder text = new StringBuilder(value.length());
         value.codePoints().forEach(point -> {
             if (point == '\\') {
@@ -78,6 +81,16 @@ public final class Escapes {
             }
         });
         return text.toString();
+    }
+
+    private static boolean isPlainAscii(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            char each = value.charAt(i);
+            if (each < ' ' || each > '~' || each == '\\') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isInvisible(int point) {

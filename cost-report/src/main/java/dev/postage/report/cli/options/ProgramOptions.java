@@ -184,6 +184,10 @@ public final class ProgramOptions {
     /** Ends an error about words that name no code, as those for Maven or Gradle do not. */
     private String orForBuild(List<String> words) {
         boolean forJava = words.isEmpty()
+                || new JavaArguments(words)
+                        .mainClass()
+                        .filter(name -> name.matches("(.*[./])?[A-Z].*"))
+                        .isPresent()
                 || words.stream().anyMatch(word -> word.matches("-(cp|classpath|jar|p|m)|--(class-path|module).*"));
         return forJava || command.findOption("--tests") == null
                 ? ""

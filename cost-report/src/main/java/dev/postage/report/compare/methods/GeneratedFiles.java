@@ -2,13 +2,17 @@ package dev.postage.report.compare.methods;
 
 import dev.postage.report.cost.code.EditedMethod;
 import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.classpath.SourceFiles;
+import dev.postage.report.runs.MethodKey;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -21,18 +25,39 @@ import org.objectweb.asm.tree.MethodInsnNode;
  */
 public record GeneratedFiles(List<String> names, Collection<String> changed) {
     private static final int MAX_NAMED = 3;
+    private static final Pattern SOURCE =
+            Pattern.compile("[^.]{3,}\\.(java|kt|scala|groovy|proto|avsc|avdl|thrift|g4|jj|jjt|xsd|wsdl|graphqls?)");
 
     /**
-     * Finds those in which a changed method makes a call, since only calls have lines.
+     * The changed methods whose files Git does not have. Only those that make a call are listed, since only calls have
+     * lines.
      *
      * @param unchanged the names of the other files in Git
      */
-    public static GeneratedFiles in(Edits edits, Collection<String> changed, Set<String> unchanged) {
+    public static List<EditedMethod> candidates(Edits edits, Collection<String> changed, Set<String> unchanged) {
+        return edits.methods().values().stream()
+                .filter(method -> !changed.contains(method.change().sourceFile())
+                        && !unchanged.contains(method.change().sourceFile())
+                        && makesCalls(method))
+                .toList();
+    }
+
+    /** Keeps the candidates that a test has run, and whose source is in a folder for generated files. */
+    public static GeneratedFiles of(
+            List<EditedMethod> candidates,
+            Collection<SuiteCost> suites,
+            SourceFiles sources,
+            Collection<String> changed) {
+        Set<MethodKey> ran = SuiteCost.methodTotals(
+                        suites.stream().flatMap(suite -> suite.tests().stream()).toList())
+                .keySet();
         return new GeneratedFiles(
-                edits.methods().values().stream()
-                        .filter(GeneratedFiles::makesCalls)
+                candidates.stream()
+                        .filter(method -> ran.contains(method.key())
+                                && sources.isGenerated(
+                                        method.key().className(),
+                                        method.change().sourceFile()))
                         .map(method -> method.change().sourceFile())
-                        .filter(file -> file.contains(".") && !changed.contains(file) && !unchanged.contains(file))
                         .distinct()
                         .sorted()
                         .toList(),
@@ -60,7 +85,8 @@ public record GeneratedFiles(List<String> names, Collection<String> changed) {
     /** Generators name a class after its source, as in {@code OrderMapperImpl} or {@code AutoValue_Order}. */
     private Optional<String> sourceOf(String generated) {
         return changed.stream()
-                .filter(file -> !stem(file).isEmpty() && stem(generated).contains(stem(file)))
+                .filter(file ->
+                        SOURCE.matcher(file).matches() && stem(generated).contains(stem(file)))
                 .max(Comparator.comparingInt(file -> stem(file).length()));
     }
 
