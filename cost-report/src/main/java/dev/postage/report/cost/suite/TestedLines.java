@@ -54,7 +54,7 @@ public final class TestedLines {
         long instructions;
         long objects;
         int leads;
-        /** The instructions of each row that runs it. */
+        /** The instructions of each row in which it costs something. */
         final List<Long> rows = new ArrayList<>();
 
         long inRow;
@@ -135,7 +135,9 @@ public final class TestedLines {
         // boxed once, for all lines
         Long total = touched.stream().mapToLong(sum -> sum.inRow).sum();
         for (Sum sum : touched) {
-            sum.rows.add(total);
+            if (sum.inRow > 0) {
+                sum.rows.add(total);
+            }
             sum.leads += sum.inRow >= Math.max(MIN_LEADING_COST, total / LEADING_SHARE) ? 1 : 0;
             if (sum.inRow > sum.inTopRow) {
                 sum.inTopRow = sum.inRow;
@@ -216,17 +218,18 @@ public final class TestedLines {
     }
 
     /**
-     * The instructions of the rows that run a line, if none were larger than their median. {@link Long#MAX_VALUE} if none
-     * runs it.
+     * The instructions of the rows that run a line, if each were as large as their median. A line that costs nothing
+     * itself goes by its method. {@link Long#MAX_VALUE} if no row is known.
      */
     public long inOrdinaryRows(LineCost line) {
         return lines.entrySet().stream()
-                .filter(each -> each.getKey().line == line.line()
-                        && each.getKey().className.equals(line.className()))
+                .filter(each -> each.getKey().className.equals(line.className())
+                        && LineCollector.steadyName(each.getKey().method).equals(line.method())
+                        && !each.getValue().rows.isEmpty())
+                .max(Comparator.comparing((Map.Entry<Place, Sum> each) -> each.getKey().line == line.line())
+                        .thenComparingInt(each -> each.getValue().rows.size()))
                 .map(each -> each.getValue().rows.stream().sorted().toList())
-                .filter(rows -> !rows.isEmpty())
-                .mapToLong(rows -> rows.size() * rows.get((rows.size() - 1) / 2))
-                .min()
+                .map(rows -> rows.size() * rows.get((rows.size() - 1) / 2))
                 .orElse(Long.MAX_VALUE);
     }
 
