@@ -26,11 +26,11 @@ import jdk.internal.vm.annotation.ForceInline;
  * {@link PostageMethodMeter} as {@link PostageMethodCosts}, which gets all other calls. Each method here decides that
  * first and then calls nothing, so that compiled code saves no registers.
  *
- * <p>A <em>leaf</em> calls and allocates nothing, except in order to throw. Its cost is then its own instructions, which
- * go to its row without a frame. Other code can still run inside it: the JVM may load a class, or construct an
- * exception. Such code first calls {@link #interrupt}, and so does a leaf that is about to throw. The leaf then gets its
- * frame after all. This assumes that such code is counted: what an excluded class's initialiser has the JDK do is charged
- * to the leaf's caller alone.
+ * <p>A <em>leaf</em> calls and allocates nothing, except in order to throw. Its cost is then its own instructions,
+ * which go to its row without a frame. Other code can still run inside it: the JVM may load a class, or construct an
+ * exception. Such code first calls {@link #interrupt}, and so does a leaf that is about to throw. The leaf then gets
+ * its frame after all. This assumes that such code is counted. If an excluded class's initialiser calls the JDK, only
+ * the leaf's caller is charged for that.
  */
 public final class PostageFastPath {
     /** Whether all calls take the plain path, so that a test can compare the two. */

@@ -20,7 +20,7 @@ public final class PostageMethodCosts {
     @Stable
     private static byte[][] columns;
 
-    /** Whether there are more classes than that table holds, or more rows than a meter does, which makes all costs unreliable. */
+    /** Whether that table or a meter has run out of room, which makes all costs unreliable. */
     public static boolean overflowed;
 
     /** A log line that runs more often than this in one outermost call of the main code is taken to be in a loop. */

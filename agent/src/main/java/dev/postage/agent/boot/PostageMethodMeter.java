@@ -11,7 +11,7 @@ import jdk.internal.vm.annotation.DontInline;
  * <p>It has four hazards. An exception can skip the end of a call, so {@link #leave} also ends the frames above a
  * method. Recursion would count work twice, so only a method's outermost frame is charged. A logger can call back into
  * the main code, so it is timed by a {@linkplain #startStopwatch stopwatch} that stops while another frame runs. And a
- * {@linkplain PostageFastPath leaf} runs without a frame, so whatever may interrupt one must first call {@link #openLeaf}.
+ * {@linkplain PostageFastPath leaf} runs without a frame, so whatever interrupts one must call {@link #openLeaf}.
  *
  * <p>It assumes that a thread's calls nest, and that all counted work reaches it before the method that did it ends.
  */

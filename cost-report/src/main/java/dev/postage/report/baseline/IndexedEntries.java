@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A sorted map with a hash index. The names of tests share long prefixes, which a search in a tree compares at each level. */
+/** A sorted map with a hash index. Test names share long prefixes, which a tree compares at each level. */
 @SuppressWarnings("serial") // never serialised
 final class IndexedEntries<V> extends TreeMap<String, V> {
     private final Map<String, V> index;

@@ -170,7 +170,7 @@ public final class JdkHooks {
         }
     }
 
-    /** Whether the method constructs an exception that an instruction may raise, such as a {@code NullPointerException}. */
+    /** Whether the method constructs an exception that an instruction may raise, as a null pointer does. */
     static boolean mayBeThrownByJvm(String className, String name) {
         return name.equals("<init>")
                 && className.startsWith("java/lang/")
