@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ranks broken limits by what they cost the user. A worse complexity, a leak, more queries, threads and waits come first. Otherwise the
- * work does, unless it has grown too little to explain another metric.
+ * Ranks broken limits by what they cost the user. A worse complexity, a leak, more queries, threads and waits come
+ * first. Otherwise the work does, unless it has grown too little to explain another metric.
  */
 public final class Severity {
     /** Replaces a divisor of zero, so that growth from nothing ranks first. */

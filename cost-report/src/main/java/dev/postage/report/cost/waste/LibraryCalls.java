@@ -78,7 +78,7 @@ public record LibraryCalls(
     }
 
     /**
-     * The method for which a library makes most of its round trips, if it makes several for each message. Those that all
+     * The method for which a library makes most of its round trips, if it makes several for each message. Methods that
      * other requests use too rank last, and then the innermost wins.
      */
     private Optional<String> waitingIn(List<OwnCall.Frame> frames, long messages) {
@@ -130,7 +130,7 @@ public record LibraryCalls(
                 .map(top -> Map.entry(describe(top.getKey()).orElseThrow(), top.getValue()));
     }
 
-    /** Whether every exchange passes through a method, given as {@code Class.method}, so that its name explains none. */
+    /** Whether a method, given as {@code Class.method}, is low-level I/O that every request goes through. */
     public static boolean isTransport(String method) {
         return TRANSPORT.matcher(method).find();
     }
