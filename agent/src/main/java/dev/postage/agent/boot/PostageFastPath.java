@@ -15,6 +15,9 @@ import static dev.postage.agent.boot.PostageMethodRows.DEPTH;
 import static dev.postage.agent.boot.PostageMethodRows.INSTRUCTIONS;
 import static dev.postage.agent.boot.PostageMethodRows.OBJECTS;
 import static dev.postage.agent.boot.PostageMethodRows.OWN;
+import static dev.postage.agent.boot.PostageMethodRows.TALLIED_CALLS;
+import static dev.postage.agent.boot.PostageMethodRows.TALLIED_INSTRUCTIONS;
+import static dev.postage.agent.boot.PostageMethodRows.TALLY_WIDTH;
 import static dev.postage.agent.boot.PostageMethodRows.WIDTH;
 
 import jdk.internal.misc.Unsafe;
@@ -27,7 +30,7 @@ import jdk.internal.vm.annotation.ForceInline;
  * first and then calls nothing, so that compiled code saves no registers.
  *
  * <p>A <em>leaf</em> calls and allocates nothing, except in order to throw. Its cost is then its own instructions,
- * which go to its row without a frame. Other code can still run inside it: the JVM may load a class, or construct an
+ * which go to its {@linkplain PostageMethodRows#tallies tally} without a frame. Other code can still run inside it: the JVM may load a class, or construct an
  * exception. Such code first calls {@link #interrupt}, and so does a leaf that is about to throw. The leaf then gets
  * its frame after all. This assumes that such code is counted. If an excluded class's initialiser calls the JDK, only
  * the leaf's caller is charged for that.
@@ -93,17 +96,18 @@ public final class PostageFastPath {
      *
      * @return what to pass to that method; null if the leaf has got a frame
      */
-    public static PostageThread leafBegins(int classNumber, int number, String name) {
+    public static PostageThread leafBegins(int classNumber, int number, String name, int slot) {
+        int tally = TALLY_WIDTH * PostageHotSlots.place(classNumber, slot);
         PostageThread state = recentState();
         PostageMethodMeter meter = state.methodMeter;
-        if (state.bufferedThread == Thread.currentThread() && meter != null && meter.leaf == 0) {
-            int row = meter.find(classNumber, number);
-            if (row != 0 && cell(meter.cells, row + DEPTH) == 0 && !(PostageMethodCosts.byLine && hasWorked(meter))) {
+        if (tally > 0 && state.bufferedThread == Thread.currentThread() && meter != null && meter.leaf == 0) {
+            int row = tally < meter.tallies.length ? (int) cell(meter.tallies, tally) : 0;
+            if (row != 0 && !(PostageMethodCosts.byLine && hasWorked(meter))) {
                 meter.leaf = row;
                 return state;
             }
         }
-        begins(classNumber, number, name);
+        leafBeginsWithFrame(classNumber, number, name);
         return null;
     }
 
@@ -111,20 +115,17 @@ public final class PostageFastPath {
     public static void leafReturns(int instructions, int classNumber, int slot, int number, PostageThread state) {
         int place = PostageHotSlots.place(classNumber, slot);
         PostageMethodMeter meter = state == null ? null : state.methodMeter;
-        int row = meter == null ? 0 : meter.leaf;
-        if (place <= 0 || row <= 0) {
-            returns(instructions, classNumber, slot, number);
+        if (meter == null || meter.leaf <= 0) {
+            leafReturnsWithFrame(instructions, classNumber, slot, number);
             return;
         }
         long amount = instructions & UNSIGNED;
-        long[] cells = meter.cells;
         addToBuffer(state.buffer, place, amount);
-        add(cells, row + CALLS, 1);
-        add(cells, row + INSTRUCTIONS, amount);
+        add(meter.tallies, TALLY_WIDTH * place + TALLIED_CALLS, 1);
+        add(meter.tallies, TALLY_WIDTH * place + TALLIED_INSTRUCTIONS, amount);
         meter.instructions += amount;
         meter.leaf = 0;
         if (PostageMethodCosts.byLine) {
-            cells[row + OWN] += meter.ofSlice ? amount : 0;
             meter.starts[meter.top * TOTALS] += meter.topHas(CALL_SITE) ? amount : 0;
         }
     }
@@ -135,6 +136,25 @@ public final class PostageFastPath {
         PostageMethodMeter meter = PostageMethodCosts.on ? PostageThreads.current().methodMeter : null;
         if (meter != null) {
             meter.openLeaf();
+        }
+    }
+
+    @DontInline
+    private static void leafBeginsWithFrame(int classNumber, int number, String name) {
+        begins(classNumber, number, name);
+        PostageMethodMeter meter = PostageThreads.current().methodMeter;
+        if (meter != null) {
+            meter.closeTally(meter.find(classNumber, number));
+        }
+    }
+
+    @DontInline
+    private static void leafReturnsWithFrame(int instructions, int classNumber, int slot, int number) {
+        returns(instructions, classNumber, slot, number);
+        PostageThread state = PostageThreads.current();
+        int place = PostageHotSlots.place(classNumber, slot);
+        if (place > 0 && state.methodMeter != null && state.bufferedThread == Thread.currentThread()) {
+            state.methodMeter.openTally(state.methodMeter.find(classNumber, number), place);
         }
     }
 
@@ -164,7 +184,7 @@ public final class PostageFastPath {
         add(buffer, place, amount);
     }
 
-    /** Has no bounds check. Arrays of cells only grow, and all buffers have room for all places. */
+    /** Has no bounds check. Tallies only grow, and all buffers have room for all places. */
     @ForceInline
     private static long cell(long[] array, int index) {
         return UNSAFE.getLong(array, PostageBuffers.base + (long) Long.BYTES * index);

@@ -40,9 +40,6 @@ public final class PostageMethodMeter extends PostageMethodRows {
     /** A call that loads or initialises this many classes is taken to fill a library's caches too. */
     static final int ONE_TIME_STEPS_OF_FIRST_USE = 4;
 
-    /** Whether it belongs to a slice, which the slices of other requests may interrupt, or to a whole thread. */
-    public boolean ofSlice;
-
     /** Whether its thread or slice has ended; only kept for background work. */
     public volatile boolean ended;
 
@@ -135,6 +132,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
     private void pushLeaf() {
         int row = leaf;
         leaf = 0;
+        closeTally(row);
         cells[row + CALLS]++;
         long key = keys[row / WIDTH];
         push(rowFor((int) (key >>> Integer.SIZE), (int) key, names[row / WIDTH]), 0);

@@ -63,10 +63,18 @@ public abstract class PostageMethodRows {
     /** The number of columns. */
     public static final int WIDTH = 32;
 
+    // A tally begins with the offset of its row, or with 0 while it is closed.
+    static final int TALLIED_CALLS = 1;
+    static final int TALLIED_INSTRUCTIONS = 2;
+    static final int TALLY_WIDTH = 3;
+
     /** The offset of a row must fit into a frame, beside its flags. */
     private static final int MOST_ROWS = (1 << 23) / WIDTH;
 
-    /** The rows, one after the other. Row 0 is unused. */
+    /** Whether it belongs to a slice, which the slices of other requests may interrupt, or to a whole thread. */
+    public boolean ofSlice;
+
+    /** The rows, one after the other, without their {@link #tallies}. Row 0 is unused. */
     public long[] cells = new long[WIDTH];
 
     /** By row, the class number in the upper half and the number within the class in the lower. */
@@ -80,6 +88,15 @@ public abstract class PostageMethodRows {
     /** How many rows are in use, including row 0. */
     public int rows = 1;
 
+    /**
+     * The calls of {@linkplain PostageFastPath leaves} that had no frame, by {@linkplain PostageHotSlots place}. That is
+     * a constant for C2, whereas finding a row takes five loads. Place 0 stands for the rows without a tally.
+     */
+    long[] tallies = new long[TALLY_WIDTH];
+
+    /** By row, the offset of its tally. */
+    private int[] tallyOffsets = new int[1];
+
     /** By class number and by number within the class, the offset of the row; 0 if there is none. */
     private int[][] offsets = {};
 
@@ -88,6 +105,9 @@ public abstract class PostageMethodRows {
     void dropRows() {
         for (; rows > 1; rows--) {
             offsets[(int) (keys[rows - 1] >>> Integer.SIZE)][(int) keys[rows - 1]] = 0;
+            for (int i = 0; i < TALLY_WIDTH; i++) {
+                tallies[tallyOffsets[rows - 1] + i] = 0;
+            }
         }
     }
 
@@ -113,6 +133,7 @@ public abstract class PostageMethodRows {
             keys = copy(keys, rows, new long[2 * rows]);
             names = copy(names, rows, new String[2 * rows]);
             families = copy(families, rows, new String[2 * rows]);
+            tallyOffsets = copy(tallyOffsets, rows, new int[2 * rows]);
         }
         for (int column = 0; column < WIDTH; column++) {
             cells[rows * WIDTH + column] = 0;
@@ -120,7 +141,45 @@ public abstract class PostageMethodRows {
         keys[rows] = (long) classNumber << Integer.SIZE | number;
         names[rows] = name;
         families[rows] = null;
+        tallyOffsets[rows] = 0;
         offsets[classNumber][number] = rows++ * WIDTH;
+    }
+
+    /** Lets a leaf run without a frame, unless it has no row or is on the stack. */
+    void openTally(int row, int place) {
+        if (row != 0 && cells[row + DEPTH] == 0) {
+            if (TALLY_WIDTH * place >= tallies.length) {
+                growTallies(place);
+            }
+            tallyOffsets[row / WIDTH] = TALLY_WIDTH * place;
+            tallies[TALLY_WIDTH * place] = row;
+        }
+    }
+
+    private void growTallies(int place) {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            tallies = copy(tallies, tallies.length, new long[TALLY_WIDTH * (place + PostageBuffers.BLOCK)]);
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    /** A leaf gets a frame, so that any further call of it would be recursive. */
+    void closeTally(int row) {
+        tallies[tallyOffsets[row / WIDTH]] = 0;
+    }
+
+    /** Adds a row's tally to a copy of its cells. Any thread may ask. */
+    public void addTally(int row, long[] copy) {
+        int[] ofRows = tallyOffsets;
+        long[] all = tallies;
+        int tally = row / WIDTH < ofRows.length ? ofRows[row / WIDTH] : 0;
+        if (tally < all.length) {
+            copy[CALLS] += all[tally + TALLIED_CALLS];
+            copy[INSTRUCTIONS] += all[tally + TALLIED_INSTRUCTIONS];
+            copy[OWN] += PostageMethodCosts.byLine && ofSlice ? all[tally + TALLIED_INSTRUCTIONS] : 0;
+        }
     }
 
     static int[] withRoom(int[] array, int index) {

@@ -36,6 +36,11 @@ public final class LambdaOwners {
         return method;
     }
 
+    /** Whether a method contains a lambda or a woven part. */
+    public boolean hasLambdas(String name, String descriptor) {
+        return creators.containsValue(name + "." + descriptor);
+    }
+
     /** AspectJ gives its own code line 1, and inlined advice the aspect's lines. Both get the body's first line. */
     public int line(String method, int line) {
         return line == 1 || method.contains("$advice.") ? bodyLines.getOrDefault(method, line) : line;

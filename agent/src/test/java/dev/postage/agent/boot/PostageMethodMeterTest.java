@@ -6,14 +6,19 @@ import static dev.postage.agent.boot.PostageMethodMeter.FILE_WRITES;
 import static dev.postage.agent.boot.PostageMethodMeter.INSTRUCTIONS;
 import static dev.postage.agent.boot.PostageMethodMeter.STATEMENTS;
 import static dev.postage.agent.boot.PostageMethodMeter.THROWN;
+import static dev.postage.agent.boot.PostageMethodRows.TALLIED_CALLS;
+import static dev.postage.agent.boot.PostageMethodRows.TALLY_WIDTH;
+import static dev.postage.agent.boot.PostageMethodRows.WIDTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class PostageMethodMeterTest {
     private static final int ORDER = 1;
     private static final int PRICE = 2;
+    private static final int PLACE = 300;
 
     @RegisterExtension
     final MeteredThread thread = new MeteredThread();
@@ -29,6 +34,37 @@ final class PostageMethodMeterTest {
         assertThat(thread.cell(ORDER, INSTRUCTIONS)).isEqualTo(210);
         assertThat(thread.cell(PRICE, INSTRUCTIONS)).isEqualTo(200);
         assertThat(thread.cell(PRICE, CALLS)).isEqualTo(2);
+    }
+
+    @Test
+    void keepsTheTallyOfALeafClosedWhileItIsOnTheStack() {
+        thread.main(PRICE, () -> {
+            thread.meter.openTally(thread.meter.find(CLASS, PRICE), PLACE);
+            assertThat(thread.meter.tallies).containsOnly(0);
+        });
+        int row = thread.meter.find(CLASS, PRICE);
+
+        thread.meter.openTally(row, PLACE);
+        assertThat(thread.meter.tallies[TALLY_WIDTH * PLACE]).isEqualTo(row);
+
+        thread.meter.leaf = row;
+        thread.meter.openLeaf();
+        assertThat(thread.meter.tallies).containsOnly(0);
+    }
+
+    @Test
+    void addsATallyToItsRowUntilTheMeterIsCleared() {
+        thread.main(PRICE, () -> thread.work(5));
+        int row = thread.meter.find(CLASS, PRICE);
+        thread.meter.openTally(row, PLACE);
+        thread.meter.tallies[TALLY_WIDTH * PLACE + TALLIED_CALLS] = 3;
+        long[] copy = Arrays.copyOfRange(thread.meter.cells, row, row + WIDTH);
+
+        thread.meter.addTally(row, copy);
+        thread.meter.clear();
+
+        assertThat(copy[CALLS]).isEqualTo(4);
+        assertThat(thread.meter.tallies).containsOnly(0);
     }
 
     @Test

@@ -142,6 +142,7 @@ public final class MethodMeters {
         for (long entry : sorted(meter, Math.min(meter.rows, cells.length / PostageMethodMeter.WIDTH))) {
             int start = (int) (entry & ((1 << ROW_BITS) - 1)) * PostageMethodMeter.WIDTH;
             System.arraycopy(cells, start, row, 0, row.length);
+            meter.addTally(start, row);
             if (start > 0 && isFree(row)) {
                 addFreeCalls((int) (entry >> ROW_BITS), row[PostageMethodMeter.CALLS]);
                 continue;

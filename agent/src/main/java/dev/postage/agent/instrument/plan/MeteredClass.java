@@ -133,7 +133,8 @@ public final class MeteredClass {
                 mv.visitLdcInsn(InclusiveCost.join(family, plan.name(), plan.descriptor())); // ..., family
                 CounterCalls.call(mv, COSTS, entry, "(IILjava/lang/String;Ljava/lang/String;)V"); // (empty)
             } else if (isLeaf()) {
-                CounterCalls.call(mv, FAST_PATH, "leafBegins", "(IILjava/lang/String;)" + THREAD_DESCRIPTOR); // thread
+                CounterCalls.push(mv, plan.slot()); // class, number, name, slot
+                CounterCalls.call(mv, FAST_PATH, "leafBegins", "(IILjava/lang/String;I)" + THREAD_DESCRIPTOR); // thread
                 mv.visitVarInsn(Opcodes.ASTORE, plan.threadLocal()); // (empty)
             } else {
                 CounterCalls.call(mv, FAST_PATH, entry, "(IILjava/lang/String;)V"); // (empty)
@@ -145,6 +146,7 @@ public final class MeteredClass {
             return isMainCode()
                     && entry.equals("begins")
                     && plan.facts().isLeaf()
+                    && !owners.hasLambdas(plan.name(), plan.descriptor())
                     && !plan.constructor()
                     && (plan.access() & Opcodes.ACC_SYNCHRONIZED) == 0
                     && withoutNumbers(plan.className()).equals(plan.className());

@@ -13,6 +13,7 @@ public class Grid implements Comparable<Grid> {
     private final int[] cells = new int[8];
     private Grid next;
     private Object label = "";
+    private IntSupplier later = () -> 0;
 
     static final class Table {
         static final int[] SQUARES = new Grid().squares();
@@ -39,6 +40,25 @@ public class Grid implements Comparable<Grid> {
             throw new IllegalArgumentException("index " + index + " of " + width());
         }
         return cells[index];
+    }
+
+    int recursive(int index) {
+        if (index < 0) {
+            throw new IllegalArgumentException(describe(() -> recursive(0)));
+        }
+        return cells[index];
+    }
+
+    int reentered(int index) {
+        if (index < 0) {
+            throw new IllegalArgumentException("not " + reentered(0) + reentered(1));
+        }
+        return cells[index];
+    }
+
+    private String describe(IntSupplier value) {
+        later = value;
+        return "not " + value.getAsInt();
     }
 
     int ratio(int divisor) {
@@ -109,6 +129,18 @@ public class Grid implements Comparable<Grid> {
                 name();
                 nextLabel();
             } catch (RuntimeException e) {
+                set(0, width());
+            }
+        }
+    }
+
+    public void reenter() {
+        for (int i = 0; i < TIMES; i++) {
+            try {
+                later.getAsInt();
+                reentered(i % 7 - 1);
+                recursive(i % 5 - 1);
+            } catch (IllegalArgumentException e) {
                 set(0, width());
             }
         }

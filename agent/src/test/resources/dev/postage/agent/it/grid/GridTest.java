@@ -8,6 +8,7 @@ public class GridTest {
         test.scans();
         test.callsLeavesItself();
         test.fails();
+        test.reenters();
         test.initialises();
         test.overflows();
         test.callsBack();
@@ -36,6 +37,11 @@ public class GridTest {
     @Case
     void fails() {
         grid.fail();
+    }
+
+    @Case
+    void reenters() {
+        grid.reenter();
     }
 
     @Case
