@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,8 +22,8 @@ import java.util.stream.Stream;
  */
 final class Reconciliation {
 
-    /** What follows the method in the name of a reported test or of a row. */
-    private static final Pattern SUFFIX = Pattern.compile("(?s)([(\\[{]| -- ).*");
+    /** What may follow the method in the name of a reported test or of a row. */
+    private static final List<String> SUFFIXES = List.of("(", "[", "{", " -- ");
 
     private final String module;
     private final SuiteCost suite;
@@ -36,9 +35,16 @@ final class Reconciliation {
     private record Key(String className, String method) {
 
         static Key of(String className, String name) {
-            return new Key(
-                    className.split("\\$", 2)[0],
-                    SUFFIX.matcher(name).replaceFirst("").strip());
+            String method = name;
+            for (String suffix : SUFFIXES) {
+                method = before(suffix, method);
+            }
+            return new Key(before("$", className), method.strip());
+        }
+
+        private static String before(String end, String text) {
+            int index = text.indexOf(end);
+            return index < 0 ? text : text.substring(0, index);
         }
 
         static Key of(MethodKey row) {

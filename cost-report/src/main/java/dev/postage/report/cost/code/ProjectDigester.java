@@ -22,7 +22,7 @@ public final class ProjectDigester {
     static final String PACKAGE_INFO = "package-info";
 
     /** Forks load the same classes, which are digested only once. */
-    private final Map<ByteBuffer, List<MethodCode>> seen = new HashMap<>();
+    private final Map<ByteBuffer, Optional<CompiledClass>> seen = new HashMap<>();
 
     private final List<CompiledClass> classes = new ArrayList<>();
     private final List<MethodCode> methods = new ArrayList<>();
@@ -55,17 +55,29 @@ public final class ProjectDigester {
 
     /** Adds a class, and returns its methods; none if the file is not a readable class. */
     public List<MethodCode> add(byte[] classFile, boolean ofTests) {
-        return seen.computeIfAbsent(ByteBuffer.wrap(classFile), key -> {
-            Optional<CompiledClass> type = CompiledClass.of(classFile, ofTests);
-            type.ifPresent(classes::add);
-            List<MethodCode> found = type.map(CompiledClass::methods).orElse(List.of());
-            if (found.isEmpty() || ofTests) {
-                methods.addAll(found);
+        return seen.computeIfAbsent(ByteBuffer.wrap(classFile), key -> addNew(classFile, ofTests))
+                .map(CompiledClass::methods)
+                .orElse(List.of());
+    }
+
+    /** As {@link CompiledClass#of}, but reuses a class that has been added. */
+    public Optional<CompiledClass> read(byte[] classFile, boolean ofTests) {
+        return seen.getOrDefault(ByteBuffer.wrap(classFile), Optional.empty())
+                .filter(type -> type.ofTests() == ofTests)
+                .or(() -> CompiledClass.of(classFile, ofTests));
+    }
+
+    private Optional<CompiledClass> addNew(byte[] classFile, boolean ofTests) {
+        Optional<CompiledClass> read = CompiledClass.of(classFile, ofTests);
+        read.ifPresent(type -> {
+            classes.add(type);
+            if (ofTests) {
+                methods.addAll(type.methods());
             } else {
-                addWhole(classFile, found);
+                addWhole(classFile, type.methods());
             }
-            return found;
         });
+        return read;
     }
 
     private void addWhole(byte[] classFile, List<MethodCode> found) {

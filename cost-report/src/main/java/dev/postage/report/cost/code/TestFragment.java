@@ -28,7 +28,6 @@ final class TestFragment {
     /** Stands for the methods that supply the arguments of a whole class. */
     static final String PARAMETERS = "<parameters>";
 
-    private static final Pattern READS_FILES = Pattern.compile("Resource|File|^java/nio/file/");
     private static final Pattern LISTS_FILES =
             Pattern.compile("File\\w*\\.(list|walk|find$|iterateFiles|newDirectoryStream)|PathsKt\\.(list|walk)");
 
@@ -73,8 +72,10 @@ final class TestFragment {
     private void addCall(String owner, String name) {
         boolean anonymous = name.equals("<init>") && !SourceNames.stable(owner).equals(owner);
         uses.add(new Member(owner, anonymous ? ALL : name));
-        readsFiles |= READS_FILES.matcher(owner + name).find();
-        listsFiles |= LISTS_FILES.matcher(owner + "." + name).find();
+        String callee = owner + "." + name;
+        readsFiles |= callee.contains("Resource") || callee.contains("File") || callee.startsWith("java/nio/file/");
+        listsFiles |= (owner.contains("File") || owner.contains("PathsKt"))
+                && LISTS_FILES.matcher(callee).find();
         values.text(owner.startsWith("java/") ? name : "");
     }
 

@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.zip.CRC32C;
 
 /**
  * Small texts that are kept between commands, next to the cached classes. Losing one only costs time, so every error counts as a
@@ -86,7 +88,7 @@ public final class ResultCache {
         try {
             if (folder.isPresent()) {
                 PrivateFolder.makeAll(folder.get().path());
-                OutputFile.write(entry(key, text), text);
+                OutputFile.write(entry(key, text.getBytes(StandardCharsets.UTF_8)), text);
                 folder.get().keepLatest(Sha256.abbreviated(key), MAX_PER_KEY);
                 if (!trimmed) {
                     trimmed = true;
@@ -100,11 +102,16 @@ public final class ResultCache {
     }
 
     private Optional<String> intact(String key, Path file) throws IOException {
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        return file.equals(entry(key, text)) ? Optional.of(text) : Optional.empty();
+        byte[] text = Files.readAllBytes(file);
+        return file.equals(entry(key, text)) ? Optional.of(new String(text, StandardCharsets.UTF_8)) : Optional.empty();
     }
 
-    private Path entry(String key, String text) {
-        return folder.orElseThrow().entry(Sha256.abbreviated(key) + Sha256.abbreviated(text));
+    /** The checksum only reveals damage. A digest would take too long for the megabytes of a large suite. */
+    private Path entry(String key, byte[] text) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(text);
+        long id = (long) text.length << Integer.SIZE | checksum.getValue();
+        return folder.orElseThrow()
+                .entry(Sha256.abbreviated(key) + HexFormat.of().toHexDigits(id));
     }
 }

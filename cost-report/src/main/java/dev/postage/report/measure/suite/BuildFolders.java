@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.ProjectDigester;
 import dev.postage.report.cost.code.TestData;
 import dev.postage.report.runs.MethodKey;
 import java.io.File;
@@ -99,12 +100,17 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
      * @throws IOException if one cannot be read
      */
     public List<CompiledClass> classes(boolean tests) throws IOException {
+        return classes(tests, new ProjectDigester());
+    }
+
+    /** The same, without digesting the known classes again. */
+    List<CompiledClass> classes(boolean tests, ProjectDigester known) throws IOException {
         List<CompiledClass> classes = new ArrayList<>();
         for (Path folder : tests ? layout.tests() : layout.main()) {
             for (Map.Entry<String, Path> file : files(folder).entrySet()) {
                 if (file.getKey().endsWith(".class")) {
                     // a class file in another folder than its package's is a resource, or is meant for another JDK
-                    CompiledClass.of(Files.readAllBytes(file.getValue()), tests)
+                    known.read(Files.readAllBytes(file.getValue()), tests)
                             .filter(type -> file.getKey().equals(type.name().replace('.', '/') + ".class"))
                             .ifPresent(classes::add);
                 }

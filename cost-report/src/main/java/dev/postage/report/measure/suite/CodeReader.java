@@ -173,8 +173,8 @@ final class CodeReader {
         Set<MethodKey> providers = new HashSet<>();
         Map<MethodKey, TestData.Sources> data = new HashMap<>();
         for (BuildFolders build : builds) {
-            List<CompiledClass> tests = build.classes(true);
-            built.addAll(build.classes(false));
+            List<CompiledClass> tests = build.classes(true, classes);
+            built.addAll(build.classes(false, classes));
             built.addAll(tests);
             TestData ofBuild = build.testData(tests);
             data.putAll(build.sources(ofBuild, rows));
