@@ -30,10 +30,10 @@ import jdk.internal.vm.annotation.ForceInline;
  * first and then calls nothing, so that compiled code saves no registers.
  *
  * <p>A <em>leaf</em> calls and allocates nothing, except in order to throw. Its cost is then its own instructions,
- * which go to its {@linkplain PostageMethodRows#tallies tally} without a frame. Other code can still run inside it: the JVM may load a class, or construct an
- * exception. Such code first calls {@link #interrupt}, and so does a leaf that is about to throw. The leaf then gets
- * its frame after all. This assumes that such code is counted. If an excluded class's initialiser calls the JDK, only
- * the leaf's caller is charged for that.
+ * which go to its {@linkplain PostageMethodRows#tallies tally} without a frame. Other code can still run inside it: the
+ * JVM may load a class, or construct an exception. Such code first calls {@link #interrupt}, and so does a leaf that is
+ * about to throw. The leaf then gets its frame after all. This assumes that such code is counted. If an excluded
+ * class's initialiser calls the JDK, only the leaf's caller is charged for that.
  */
 public final class PostageFastPath {
     /** Whether all calls take the plain path, so that a test can compare the two. */
@@ -97,7 +97,7 @@ public final class PostageFastPath {
      * @return what to pass to that method; null if the leaf has got a frame
      */
     public static PostageThread leafBegins(int classNumber, int number, String name, int slot) {
-        int tally = TALLY_WIDTH * PostageHotSlots.place(classNumber, slot);
+        int tally = TALLY_WIDTH * PostageHotSlots.leaves[PostageHotSlots.place(classNumber, slot)];
         PostageThread state = recentState();
         PostageMethodMeter meter = state.methodMeter;
         if (tally > 0 && state.bufferedThread == Thread.currentThread() && meter != null && meter.leaf == 0) {
@@ -120,9 +120,10 @@ public final class PostageFastPath {
             return;
         }
         long amount = instructions & UNSIGNED;
+        int tally = TALLY_WIDTH * PostageHotSlots.leaves[place];
         addToBuffer(state.buffer, place, amount);
-        add(meter.tallies, TALLY_WIDTH * place + TALLIED_CALLS, 1);
-        add(meter.tallies, TALLY_WIDTH * place + TALLIED_INSTRUCTIONS, amount);
+        add(meter.tallies, tally + TALLIED_CALLS, 1);
+        add(meter.tallies, tally + TALLIED_INSTRUCTIONS, amount);
         meter.instructions += amount;
         meter.leaf = 0;
         if (PostageMethodCosts.byLine) {
@@ -153,8 +154,9 @@ public final class PostageFastPath {
         returns(instructions, classNumber, slot, number);
         PostageThread state = PostageThreads.current();
         int place = PostageHotSlots.place(classNumber, slot);
-        if (place > 0 && state.methodMeter != null && state.bufferedThread == Thread.currentThread()) {
-            state.methodMeter.openTally(state.methodMeter.find(classNumber, number), place);
+        PostageMethodMeter meter = state.methodMeter;
+        if (place > 0 && meter != null && meter.leaf == 0 && state.bufferedThread == Thread.currentThread()) {
+            meter.openTally(meter.find(classNumber, number), PostageHotSlots.numberLeaf(place));
         }
     }
 

@@ -36,6 +36,12 @@ public final class PostageHotSlots {
     @Stable
     static short[][] places;
 
+    /** By place, a small number for the {@linkplain PostageFastPath leaf} that has it; 0 for none. It never changes. */
+    @Stable
+    static short[] leaves;
+
+    private static short leafCount;
+
     /** How often each slot was used before it got a place. A race only delays that. */
     private static short[][] uses;
 
@@ -49,6 +55,7 @@ public final class PostageHotSlots {
         slots = new int[PostageBuffers.LENGTH];
         places = new short[MOST_CLASSES][];
         uses = new short[MOST_CLASSES][];
+        leaves = new short[PostageBuffers.LENGTH];
         PostageBuffers.enable();
         on = true;
     }
@@ -63,6 +70,21 @@ public final class PostageHotSlots {
     /** Returns 0 if the slot has no place. */
     static int place(int classNumber, int slot) {
         return classNumber < MOST_CLASSES ? places[classNumber][slot] : 0;
+    }
+
+    /** Returns the number of the leaf with this place, or 0 if it has none yet and another thread is in the way. */
+    static int numberLeaf(int place) {
+        Thread self = Thread.currentThread();
+        try {
+            if (leaves[place] == 0 && LOCK.tryAcquire() && leaves[place] == 0) {
+                leaves[place] = ++leafCount;
+            }
+            return leaves[place];
+        } finally {
+            if (LOCK.holder == self) {
+                LOCK.holder = null;
+            }
+        }
     }
 
     static void markUnused(int classNumber, int slot) {

@@ -89,13 +89,15 @@ public abstract class PostageMethodRows {
     public int rows = 1;
 
     /**
-     * The calls of {@linkplain PostageFastPath leaves} that had no frame, by {@linkplain PostageHotSlots place}. That is
-     * a constant for C2, whereas finding a row takes five loads. Place 0 stands for the rows without a tally.
+     * The calls of leaves that had no frame, by {@linkplain PostageHotSlots#leaves their numbers}. That is a constant
+     * for C2, whereas finding a row takes five loads. Number 0 stands for the rows without a tally.
      */
     long[] tallies = new long[TALLY_WIDTH];
 
     /** By row, the offset of its tally. */
     private int[] tallyOffsets = new int[1];
+
+    private boolean heapWasFull;
 
     /** By class number and by number within the class, the offset of the row; 0 if there is none. */
     private int[][] offsets = {};
@@ -145,24 +147,29 @@ public abstract class PostageMethodRows {
         offsets[classNumber][number] = rows++ * WIDTH;
     }
 
-    /** Lets a leaf run without a frame, unless it has no row or is on the stack. */
-    void openTally(int row, int place) {
-        if (row != 0 && cells[row + DEPTH] == 0) {
-            if (TALLY_WIDTH * place >= tallies.length) {
-                growTallies(place);
-            }
-            tallyOffsets[row / WIDTH] = TALLY_WIDTH * place;
-            tallies[TALLY_WIDTH * place] = row;
+    /** Lets the leaf with this number run without a frame, unless it lacks a row or a number, or is on the stack. */
+    void openTally(int row, int leaf) {
+        int tally = TALLY_WIDTH * leaf;
+        if (row != 0 && leaf != 0 && cells[row + DEPTH] == 0 && (tally < tallies.length || growTallies(tally))) {
+            tallyOffsets[row / WIDTH] = tally;
+            tallies[tally] = row;
         }
     }
 
-    private void growTallies(int place) {
+    /** Tallies only save time, so the program must not fail for them, or collect its garbage again and again. */
+    private boolean growTallies(int tally) {
+        if (heapWasFull) {
+            return false;
+        }
         PostageThread muted = PostageThreads.mute();
         try {
-            tallies = copy(tallies, tallies.length, new long[TALLY_WIDTH * (place + PostageBuffers.BLOCK)]);
+            tallies = copy(tallies, tallies.length, new long[2 * tally]);
+        } catch (OutOfMemoryError full) {
+            heapWasFull = true;
         } finally {
             PostageThreads.unmute(muted);
         }
+        return !heapWasFull;
     }
 
     /** A leaf gets a frame, so that any further call of it would be recursive. */

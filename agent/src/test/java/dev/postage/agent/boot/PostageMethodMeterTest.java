@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class PostageMethodMeterTest {
     private static final int ORDER = 1;
     private static final int PRICE = 2;
-    private static final int PLACE = 300;
+    private static final int LEAF = 30;
 
     @RegisterExtension
     final MeteredThread thread = new MeteredThread();
@@ -39,13 +39,13 @@ final class PostageMethodMeterTest {
     @Test
     void keepsTheTallyOfALeafClosedWhileItIsOnTheStack() {
         thread.main(PRICE, () -> {
-            thread.meter.openTally(thread.meter.find(CLASS, PRICE), PLACE);
+            thread.meter.openTally(thread.meter.find(CLASS, PRICE), LEAF);
             assertThat(thread.meter.tallies).containsOnly(0);
         });
         int row = thread.meter.find(CLASS, PRICE);
 
-        thread.meter.openTally(row, PLACE);
-        assertThat(thread.meter.tallies[TALLY_WIDTH * PLACE]).isEqualTo(row);
+        thread.meter.openTally(row, LEAF);
+        assertThat(thread.meter.tallies[TALLY_WIDTH * LEAF]).isEqualTo(row);
 
         thread.meter.leaf = row;
         thread.meter.openLeaf();
@@ -56,8 +56,8 @@ final class PostageMethodMeterTest {
     void addsATallyToItsRowUntilTheMeterIsCleared() {
         thread.main(PRICE, () -> thread.work(5));
         int row = thread.meter.find(CLASS, PRICE);
-        thread.meter.openTally(row, PLACE);
-        thread.meter.tallies[TALLY_WIDTH * PLACE + TALLIED_CALLS] = 3;
+        thread.meter.openTally(row, LEAF);
+        thread.meter.tallies[TALLY_WIDTH * LEAF + TALLIED_CALLS] = 3;
         long[] copy = Arrays.copyOfRange(thread.meter.cells, row, row + WIDTH);
 
         thread.meter.addTally(row, copy);
