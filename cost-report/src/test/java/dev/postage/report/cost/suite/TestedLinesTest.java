@@ -115,6 +115,19 @@ final class TestedLinesTest {
     }
 
     @Test
+    void takesEachTestOfALineToBeAsLargeAsTheirMedian() throws IOException {
+        test(call("build", 1, 9_000_000), call("run", 1, 500));
+        test(call("run", 1, 400));
+        test(call("run", 1, 600));
+        test(call("ready", 1, 70_000), call("run", 1, 0));
+        TestedLines lines = count("", 1);
+
+        assertThat(lines.lines())
+                .map(line -> line.cost().method() + " " + lines.inOrdinaryRows(line.cost()))
+                .containsExactly("build 9000500", "ready 70000", "run 1800");
+    }
+
+    @Test
     void doesNotCallALambdaAStaticInitialiser() throws IOException {
         test(call("<clinit>", 50, 5000));
         assertThat(count("", 1).lines().get(0).cost().position()).isEqualTo("Till.lambda$static(Till.java:1)");
