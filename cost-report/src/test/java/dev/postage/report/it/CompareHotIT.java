@@ -95,6 +95,29 @@ final class CompareHotIT {
     }
 
     @Test
+    void namesTheNewCallOfALineThatHasACostlierOne() throws Exception {
+        String parser = """
+                package app;
+                public class Parser {
+                    // postage:hot
+                    public static int fields(String line) { return [[line|new String(line)]].split(",").length; }
+                }
+                """;
+        ShopProject shop = new ShopProject(folder);
+        shop.build(/* maven= */ true, "");
+        shop.write("src/main/java/app/Parser.java", side(parser, "$1"));
+        shop.write(
+                "src/test/java/app/ParserTest.java",
+                "package app; public class ParserTest { @org.junit.Test public void splits() {"
+                        + " for (int i = 0; i < 10; i++) Parser.fields(\"a,b\"); } }");
+        shop.commit();
+        shop.write("src/main/java/app/Parser.java", side(parser, "$2"));
+
+        assertThat(shop.compare("off", "").ends(3).out())
+                .contains("Added by Parser.fields(Parser.java:4), which allocates String.");
+    }
+
+    @Test
     void countShowsWhatEachCosts() throws Exception {
         assertThat(broker().postage("count", "--hot", "Broker#payload").ends(0).out())
                 .containsPattern("Broker.payload +1 +7 +2 +\\d+ +BrokerTest.publishes")

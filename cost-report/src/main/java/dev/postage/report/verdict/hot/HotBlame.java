@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -207,12 +206,16 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                         .thenComparingDouble(line -> Math.abs(all.get(line) - growth)));
     }
 
+    /** The line may have an old call that costs more, so this takes the one that costs about what was added. */
     private String actionAt(EditedMethod method, int line) {
         Map<SourceSite, Counts> sites = sitesOf(method);
-        ToLongFunction<SourceSite> cost = site -> metric.of(sites.get(site));
+        ToDoubleFunction<SourceSite> cost = site -> (double) metric.of(sites.get(site));
+        double growth = sample.growth(method.key(), metric);
         return sites.keySet().stream()
-                .filter(site -> site.line() == line && accounts((double) cost.applyAsLong(site)))
-                .max(Comparator.comparingLong(cost).thenComparing(SourceSite::callee))
+                .filter(site -> site.line() == line && accounts(cost.applyAsDouble(site)))
+                .max(Comparator.comparingDouble((SourceSite site) -> -Math.abs(cost.applyAsDouble(site) - growth))
+                        .thenComparingDouble(cost)
+                        .thenComparing(SourceSite::callee))
                 .map(Actions::describeCall)
                 .orElse("");
     }
