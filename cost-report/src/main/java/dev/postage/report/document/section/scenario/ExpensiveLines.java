@@ -70,14 +70,9 @@ public final class ExpensiveLines {
                     library, advice.stream().map(waste -> Savings.sentences(waste, line.counts(), total(scenario))));
         }
 
-        /** I/O and native code take time with few instructions. */
         String mainCost() {
-            long time = percent(scenario, line, MetricId.time());
-            long instructions = percent(scenario, line, Metric.INSTRUCTIONS);
-            // below 1 % of the instructions, only its time explains why the line is listed
-            boolean slow = time >= (instructions == 0 ? MIN_PERCENT : Math.max(NOTABLE_PERCENT, 2 * instructions));
             return (line.description().isEmpty() ? "its own instructions" : line.description())
-                    + (slow ? " (" + time + " % of the estimated time)" : "");
+                    + shareOfTime(line, total(scenario));
         }
     }
 
@@ -140,10 +135,24 @@ public final class ExpensiveLines {
         return Math.max(percent(scenario, line, Metric.INSTRUCTIONS), percent(scenario, line, MetricId.time()));
     }
 
-    /** The lines come from another run, so one of them may exceed a total that varies. */
+    /** A remark for a line that takes time with few instructions, as I/O and native code do; otherwise empty. */
+    static String shareOfTime(LineCost line, Counts total) {
+        long time = percent(line, MetricId.time().of(total), MetricId.time());
+        long instructions = percent(line, total.instructions(), Metric.INSTRUCTIONS);
+        // below 1 % of the instructions, only its time explains why the line is listed
+        boolean slow = time >= (instructions == 0 ? MIN_PERCENT : Math.max(NOTABLE_PERCENT, 2 * instructions));
+        return slow ? " (" + time + " % of the estimated time)" : "";
+    }
+
     private static long percent(Measured scenario, LineCost line, MetricId metric) {
-        long total =
-                scenario.steady().has(metric) ? scenario.steady().of(metric).difference() : 0;
+        return percent(
+                line,
+                scenario.steady().has(metric) ? scenario.steady().of(metric).difference() : 0,
+                metric);
+    }
+
+    /** The lines come from another run, so one of them may exceed a total that varies. */
+    private static long percent(LineCost line, long total, MetricId metric) {
         return total <= 0 ? 0 : Math.min(100, Math.round(100.0 * metric.of(line.counts()) / total));
     }
 

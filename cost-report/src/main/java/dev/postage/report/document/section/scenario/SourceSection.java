@@ -198,7 +198,8 @@ public final class SourceSection {
                     new Listings.Row(
                             line.line(),
                             Optional.ofNullable(code.get(line.line())),
-                            loopAt(subject, here).orElse(line.description().isEmpty() ? own : line.description()),
+                            loopAt(subject, here).orElse(line.description().isEmpty() ? own : line.description())
+                                    + shareOfTime(subject, here),
                             total <= 0
                                     ? 0
                                     : Math.max(
@@ -231,6 +232,16 @@ public final class SourceSection {
                 .flatMap(loop -> loop.mostlyAt().stream())
                 .findFirst()
                 .map(payer -> "repeats " + payer.file() + ":" + payer.line());
+    }
+
+    /** Explains why a line with few instructions is listed before others. Culprits only have their growth. */
+    private static String shareOfTime(Subject subject, Predicate<LineCost> here) {
+        return subject.order().stream()
+                .skip(subject.culprits().lines().size())
+                .filter(here)
+                .findFirst()
+                .map(line -> ExpensiveLines.shareOfTime(line, subject.total()))
+                .orElse("");
     }
 
     private static Cell cell(Metric metric, MethodLines.Line line, long messages) {
