@@ -13,7 +13,7 @@ assert text('till/baselines/main.tests').contains('shop.EmptyTest.idles')
 assert text('till/baselines/main.tests').contains('shop.Unused')
 
 assert text('check.log').contains('A test costs more than its limit')
-assert text('check.log').contains("To save the baseline again, run 'mvn postage:save-test-baseline'.")
+assert text('check.log').contains("To save the baseline again, run 'mvn verify postage:save-test-baseline'.")
 assert text('till/baselines/main.tests').contains('gate strict')
 assert text('check.log') =~ /instructions .* 2,000 more/
 assert text('check.log') =~ /till \.+ FAILURE/

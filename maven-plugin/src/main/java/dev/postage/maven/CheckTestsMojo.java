@@ -20,12 +20,19 @@ public final class CheckTestsMojo extends SuiteMojo {
     @Override
     void run(SuiteCommands suite) throws PostageException {
         // in 'mvn verify postage:save-test-baseline', the old baseline would fail the build before it is replaced
-        if (session().getGoals().stream().anyMatch(goal -> goal.contains(":" + SaveTestBaselineMojo.GOAL))) {
+        if (isRequested(SaveTestBaselineMojo.GOAL)) {
             getLog().info("Skipped, because this build saves the baseline");
             return;
         }
-        CommandResult outcome = suite.check(results(project()), "mvn postage:" + SaveTestBaselineMojo.GOAL);
+        // without the tests, that goal would save this run's counts even after the code has changed
+        String tests = isRequested("prepare-agent") ? "postage:prepare-agent test" : "verify";
+        CommandResult outcome =
+                suite.check(results(project()), "mvn " + tests + " postage:" + SaveTestBaselineMojo.GOAL);
         outcome.require(
                 ReactorReport.details(new ReactorReport(this).update(file -> file.endsWith(SuiteCommands.RESULT))));
+    }
+
+    private boolean isRequested(String goal) {
+        return session().getGoals().stream().anyMatch(each -> each.contains(":" + goal));
     }
 }
