@@ -69,7 +69,7 @@ public abstract class PostageMethodRows {
     static final int TALLY_WIDTH = 3;
 
     /** The offset of a row must fit into a frame, beside its flags. */
-    private static final int MOST_ROWS = (1 << 23) / WIDTH;
+    static final int MOST_ROWS = (1 << 23) / WIDTH;
 
     /** Whether it belongs to a slice, which the slices of other requests may interrupt, or to a whole thread. */
     public boolean ofSlice;

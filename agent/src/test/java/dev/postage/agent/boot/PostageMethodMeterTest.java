@@ -6,6 +6,7 @@ import static dev.postage.agent.boot.PostageMethodMeter.FILE_WRITES;
 import static dev.postage.agent.boot.PostageMethodMeter.INSTRUCTIONS;
 import static dev.postage.agent.boot.PostageMethodMeter.STATEMENTS;
 import static dev.postage.agent.boot.PostageMethodMeter.THROWN;
+import static dev.postage.agent.boot.PostageMethodRows.MOST_ROWS;
 import static dev.postage.agent.boot.PostageMethodRows.TALLIED_CALLS;
 import static dev.postage.agent.boot.PostageMethodRows.TALLY_WIDTH;
 import static dev.postage.agent.boot.PostageMethodRows.WIDTH;
@@ -158,6 +159,24 @@ final class PostageMethodMeterTest {
         thread.main(ORDER, () -> thread.work(5));
 
         assertThat(thread.cell(ORDER, INSTRUCTIONS)).isEqualTo(5);
+    }
+
+    @Test
+    void marksAllCostsAsUnreliableOnceTheRowsRunOut() {
+        try {
+            for (int number = 1; number < MOST_ROWS; number++) {
+                thread.meter.addRow(CLASS, number, "Shop.sell");
+            }
+            assertThat(PostageMethodCosts.overflowed).isFalse();
+
+            thread.main(MOST_ROWS, () -> thread.work(1));
+
+            assertThat(PostageMethodCosts.overflowed).isTrue();
+            assertThat(thread.meter.rows).isEqualTo(MOST_ROWS);
+            assertThat(thread.meter.top).isZero();
+        } finally {
+            PostageMethodCosts.overflowed = false;
+        }
     }
 
     private void recurse(int depth) {
