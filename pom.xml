@@ -607,6 +607,53 @@
       </build>
     </profile>
     <profile>
+      <!-- PIT forces each equality and boolean condition to true and to false, and reports those that no unit test misses. -->
+      <id>mutation</id>
+      <properties>
+        <mutation.classes>dev.postage.report.verdict.cause.*,dev.postage.report.verdict.hot.*,dev.postage.report.verdict.account.*</mutation.classes>
+        <mutation.tests>dev.postage.report.verdict.*,dev.postage.report.compare.suites.*,dev.postage.report.compare.methods.*</mutation.tests>
+        <mutation.threads>2</mutation.threads>
+        <!-- PIT runs them first, to learn which lines each one covers -->
+        <skip.unit.tests>true</skip.unit.tests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.25.9</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>test</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <targetClasses>${mutation.classes}</targetClasses>
+              <targetTests>${mutation.tests}</targetTests>
+              <excludedTestClasses>*IT</excludedTestClasses>
+              <excludedGroups>${excluded.tags}</excludedGroups>
+              <mutators>REMOVE_CONDITIONALS_EQUAL_IF,REMOVE_CONDITIONALS_EQUAL_ELSE</mutators>
+              <threads>${mutation.threads}</threads>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <argLine>${test.jvm}</argLine>
+              <outputFormats>HTML,XML</outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Fits the prices of the time estimate. It needs some sixty libraries and is never released; calibration/fit runs it. -->
       <id>calibration</id>
       <modules>
