@@ -13,6 +13,7 @@ import dev.postage.report.verdict.Waiver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the cases in the tables {@code *verdicts.txt}, from the builds to the report. */
 final class VerdictTableTest {
     private static final Path TABLES = Path.of("src/test/resources/suite");
+    private static final String SAVED = "saved-verdicts.txt";
 
     private static final Pattern KEY = Pattern.compile(
             "(base|now|mixed)( again| narrow| plain)?|change|hot|options|limit|accept|jar|outside|module|broken|cached"
@@ -39,11 +41,20 @@ final class VerdictTableTest {
     Path folder;
 
     static Stream<Arguments> cases() throws IOException {
-        return Stream.concat(casesIn("verdicts.txt"), casesIn("hot-verdicts.txt"));
+        List<Arguments> cases = new ArrayList<>();
+        try (Stream<Path> files = Files.list(TABLES)) {
+            for (String name :
+                    files.map(file -> file.getFileName().toString()).sorted().toList()) {
+                if (name.endsWith("verdicts.txt") && !name.equals(SAVED)) {
+                    casesIn(name).forEach(cases::add);
+                }
+            }
+        }
+        return cases.stream();
     }
 
     static Stream<Arguments> savedBaselines() throws IOException {
-        return casesIn("saved-verdicts.txt");
+        return casesIn(SAVED);
     }
 
     private static Stream<Arguments> casesIn(String table) throws IOException {
