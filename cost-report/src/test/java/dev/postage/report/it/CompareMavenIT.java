@@ -89,9 +89,8 @@ final class CompareMavenIT {
 
         shop.till("core", FEW);
         shop.till("app", FEW - 1);
-        CommandLineRun cached = shop.compareIn(".").ends(0);
+        shop.compareWithCachedBase(".").ends(0);
 
-        assertThat(cached.err()).contains("reusing the counts of main");
         assertThat(shop.detailsIn(".")).contains("cannot reach: core; tool.").doesNotContain("NOT CHECKED");
         // one more build, and two for the same comparison without a cache
         assertThat(builds.toFile().list()).hasSize(2 + 1 + 2);

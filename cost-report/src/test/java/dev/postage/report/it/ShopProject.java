@@ -129,26 +129,20 @@ record ShopProject(Path folder) {
 
     /** Compares the working tree with its commit, from one of its folders. */
     CommandLineRun compareIn(String place, String... arguments) throws IOException {
-        return withCache(cache -> compare(cache, place, arguments));
+        return compare(cache(), place, arguments);
     }
 
     /** The details of the latest comparison in one of its folders. */
     String detailsIn(String place) throws IOException {
-        return run(folder.resolve("cache").toString(), place, "report", "--details")
-                .out();
+        return run(cache(), place, "report", "--details").out();
     }
 
-    /** A command that takes the value of {@code POSTAGE_CACHE}. */
-    interface Comparison {
-        CommandLineRun run(String cache) throws IOException;
-    }
-
-    /** Runs a comparison. If it reuses the base's counts, it must report the same as it does without a cache. */
-    CommandLineRun withCache(Comparison comparison) throws IOException {
-        CommandLineRun run = comparison.run(folder.resolve("cache").toString());
-        if (run.err().contains("reusing the counts")) {
-            assertThat(report(run)).isEqualTo(report(comparison.run("off").ends(run.exitCode())));
-        }
+    /** Runs a comparison that must reuse the base's counts, and report the same as it does without a cache. */
+    CommandLineRun compareWithCachedBase(String place, String... arguments) throws IOException {
+        CommandLineRun run = compareIn(place, arguments);
+        assertThat(run.err()).contains("reusing the counts of main");
+        assertThat(report(run))
+                .isEqualTo(report(compare("off", place, arguments).ends(run.exitCode())));
         return run;
     }
 
@@ -171,7 +165,12 @@ record ShopProject(Path folder) {
 
     /** Runs any command in the project's folder. */
     CommandLineRun postage(String... command) throws IOException {
-        return run(folder.resolve("cache").toString(), "", command);
+        return run(cache(), "", command);
+    }
+
+    /** The project's own value of {@code POSTAGE_CACHE}. */
+    String cache() {
+        return folder.resolve("cache").toString();
     }
 
     private CommandLineRun run(String cache, String place, String... command) throws IOException {
@@ -179,8 +178,12 @@ record ShopProject(Path folder) {
         variables.put("POSTAGE_CACHE", cache);
         variables.remove("GITHUB_STEP_SUMMARY");
         TestConsole console = new TestConsole(folder.resolve("shop").resolve(place), variables);
+        SharedClassCache classes =
+                new SharedClassCache(cache, folder.toRealPath().resolve("shop"));
+        classes.seed();
         int exitCode = CommandLineRun.of(folder, Map.of(), unused -> console.execute(command))
                 .exitCode();
+        classes.publish();
         return new CommandLineRun(exitCode, console.out(), console.err());
     }
 
