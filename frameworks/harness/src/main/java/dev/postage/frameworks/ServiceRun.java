@@ -26,6 +26,9 @@ public final class ServiceRun {
             .getLocation()
             .toString()));
 
+    /** Instrumenting the JDK and the libraries takes longer than most programs run, so a module's tests share them. */
+    private static final Path CLASS_CACHE = Path.of("target", "class-cache").toAbsolutePath();
+
     private final List<String> program = new ArrayList<>();
     private final List<String> flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     private final List<String> options = new ArrayList<>(List.of("metrics=calls(" + Work.class.getName() + "#work)"));
@@ -137,7 +140,8 @@ public final class ServiceRun {
                 new ArrayList<>(List.of(Jdks.home(jdk).resolve("bin/java").toString()));
         command.addAll(flags);
         command.add("-Djava.io.tmpdir=" + out.getParent());
-        command.add("-javaagent:" + AGENT + "=out=" + out + "," + String.join(",", options));
+        command.add("-javaagent:%s=out=%s,woven=%s,%s"
+                .formatted(AGENT, out, Files.createDirectories(CLASS_CACHE), String.join(",", options)));
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), Launcher.class.getName()));
         command.addAll(program);
         return command;
