@@ -59,7 +59,7 @@ jobs:
         with:
           path: /root/.m2/repository
           key: maven-${{ matrix.lane }}-${{ hashFiles('**/pom.xml') }}
-      # .ci/run unpacks JDK 21 from Debian, and also JDK 27 for the lane jdk-27.
+      # .ci/run unpacks JDK 21 from Debian, and also JDK 27 for the lanes that need it.
       - name: Run the lane
         env:
           LANE: ${{ matrix.lane }}
