@@ -67,7 +67,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
      *     {@code jar} names a file on the class path. With {@code outside}, the counts have a total for each method and
      *     thread, which includes that many instructions outside the tests. {@code module} renames the module after the
      *     base, and {@code broken} lists the commits at which a second module does not compile. With {@code cached}, the
-     *     base has yet to be built. Without {@code mixed}, only edited tests cost there what they did at the base
+     *     base has yet to be built. Without {@code mixed}, only edited tests cost there what they did at the base.
+     *     {@code code} is like {@code change}, but applies to both commits
      */
     ScriptedBuilds(Path scratch, Map<String, String> script) throws IOException {
         this.folder = Files.createTempDirectory(scratch, "builds");
@@ -332,7 +333,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     }
 
     private ScriptedCode codeOf(Commit commit) {
-        return ScriptedCode.of(commit.equals(BASE) ? "" : script.getOrDefault("change", ""));
+        return ScriptedCode.of(
+                script.getOrDefault("code", "") + " " + (commit.equals(BASE) ? "" : script.getOrDefault("change", "")));
     }
 
     private List<ScriptedTest> testsOf(Commit commit) {

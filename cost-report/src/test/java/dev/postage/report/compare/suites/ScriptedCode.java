@@ -1,15 +1,18 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.OwnResource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * One version of the main code: the class {@code Cart} with the methods {@code m0} to {@code m5}, and {@code Window},
@@ -17,12 +20,22 @@ import org.objectweb.asm.Opcodes;
  *
  * @param changes {@code m0} has other instructions, {@code m0+} a new call, {@code m0?} a new line with only a call,
  *     {@code m0=} stores a new array, and {@code -m0} is gone; {@code m6} is new;
+ *     {@code m0!} sleeps, {@code m0<} reads a static field, and {@code @m0} is transactional;
+ *     {@code lambda} is a part of {@code m0}, and {@code lambda*} has other instructions, {@code lambda+} a new call;
+ *     {@code find} is a method without a body, and {@code @find} is transactional;
+ *     {@code <clinit>} is a static initialiser, and {@code <clinit>*} has other instructions;
  *     {@code Cart} or {@code Window} has another declaration, and {@code @Cart} another mapping; {@code jars} are upgraded; {@code app.yml} is edited,
  *     {@code -app.yml} deleted and {@code ?app.yml} never read; {@code new.sql} is added
  */
 record ScriptedCode(Set<String> changes) {
+    static final MethodName LAMBDA = new MethodName("Cart", "lambda$m0$0", "()V");
+
+    private static final int LAMBDA_LINE = 50;
+    private static final int INITIALISER_LINE = 60;
+
     static ScriptedCode of(String changes) {
-        if (!changes.matches("( *(-?m[0-6][+?=]?|Cart|@Cart|Window|jars|[-?]?app.yml|new.sql))* *")) {
+        if (!changes.matches("( *([-@]?m[0-6][+?=!<]?|lambda[*+]?|@?find|<clinit>[*]?"
+                + "|Cart|@Cart|Window|jars|[-?]?app.yml|new.sql))* *")) {
             throw new IllegalArgumentException("unknown change in " + changes);
         }
         return new ScriptedCode(Set.of(changes.strip().split(" +", 0)));
@@ -40,15 +53,24 @@ record ScriptedCode(Set<String> changes) {
         for (int method = 0; method < (changes.contains("m6") ? 7 : 6); method++) {
             String name = "m" + method;
             if (!changes.contains("-" + name)) {
-                declare(
-                        cart,
-                        name,
-                        changes.contains(name) ? "other " + name : name,
-                        changes.stream()
-                                .filter(each -> each.matches(name + "."))
-                                .findFirst()
-                                .orElse(""));
+                MethodVisitor code = declare(cart, name, Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC);
+                write(code, lineOf(name), changes.contains(name) ? "other " + name : name, suffixOf(name));
             }
+        }
+        if (hasLambda()) {
+            int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
+            String suffix = suffixOf("lambda");
+            write(declare(cart, LAMBDA.name(), access), LAMBDA_LINE, "lambda" + suffix, suffix);
+        }
+        if (changes.contains("<clinit>")) {
+            write(
+                    declare(cart, "<clinit>", Opcodes.ACC_STATIC),
+                    INITIALISER_LINE,
+                    "initialiser" + suffixOf("<clinit>"),
+                    "");
+        }
+        if (changes.contains("find")) {
+            declare(cart, "find", Opcodes.ACC_PUBLIC | Opcodes.ACC_ABSTRACT);
         }
         return Map.of(
                 "Cart",
@@ -61,7 +83,8 @@ record ScriptedCode(Set<String> changes) {
         ClassWriter type = type(test.className(), test.sourceFile(), false);
         // classes of the same shape would look renamed
         type.visitField(0, test.name(), "I", null, null);
-        declare(type, "runs", test.name() + (test.is("edited") || test.is("recompiled")), "");
+        MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "runs", "()V", null, null);
+        of("").write(method, lineOf("runs"), test.name() + (test.is("edited") || test.is("recompiled")), "");
         return type.toByteArray();
     }
 
@@ -85,11 +108,30 @@ record ScriptedCode(Set<String> changes) {
         return type;
     }
 
-    private static void declare(ClassWriter type, String name, String constant, String change) {
-        MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, name, "()V", null, null);
+    private String suffixOf(String name) {
+        return changes.stream()
+                .filter(each -> each.matches(name + "."))
+                .map(each -> each.substring(name.length()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private boolean hasLambda() {
+        return changes.stream().anyMatch(each -> each.startsWith("lambda"));
+    }
+
+    private MethodVisitor declare(ClassWriter type, String name, int access) {
+        MethodVisitor method = type.visitMethod(access, name, "()V", null, null);
+        if (changes.contains("@" + name)) {
+            method.visitAnnotation("Ljakarta/transaction/Transactional;", true);
+        }
+        return method;
+    }
+
+    private void write(MethodVisitor method, int line, String constant, String change) {
         Label start = new Label();
         method.visitLabel(start);
-        method.visitLineNumber(lineOf(name), start);
+        method.visitLineNumber(line, start);
         if (change.endsWith("?")) {
             method.visitMethodInsn(Opcodes.INVOKESTATIC, "Text", "checkValue", "()V", false);
             Label next = new Label();
@@ -105,7 +147,25 @@ record ScriptedCode(Set<String> changes) {
         if (change.endsWith("+")) {
             method.visitMethodInsn(Opcodes.INVOKESTATIC, "Text", "match", "()V", false);
         }
+        if (change.endsWith("!")) {
+            method.visitInsn(Opcodes.LCONST_1);
+            method.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/Thread", "sleep", "(J)V", false);
+        }
+        if (change.endsWith("<")) {
+            method.visitFieldInsn(Opcodes.GETSTATIC, "Cart", "table", "[I");
+        }
+        if (line == lineOf("m0") && hasLambda()) {
+            createLambda(method);
+        }
         method.visitInsn(Opcodes.RETURN);
         method.visitMaxs(0, 0);
+    }
+
+    private static void createLambda(MethodVisitor method) {
+        Handle factory =
+                new Handle(Opcodes.H_INVOKESTATIC, "java/lang/invoke/LambdaMetafactory", "metafactory", "()V", false);
+        Handle body = new Handle(Opcodes.H_INVOKESTATIC, "Cart", LAMBDA.name(), "()V", false);
+        Type signature = Type.getMethodType("()V");
+        method.visitInvokeDynamicInsn("run", "()Ljava/lang/Runnable;", factory, signature, body, signature);
     }
 }

@@ -83,6 +83,8 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
                         List.of(),
                         counted.stream().map(ScriptedTest::counts).toList(),
                         ScriptedTest.METRICS.stream()
+                                .filter(label -> !label.startsWith("waits")
+                                        || tests.stream().noneMatch(test -> test.is("waitless")))
                                 .map(label -> new CountedMetric(label, ""))
                                 .toList(),
                         Optional.empty(),
@@ -90,6 +92,10 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
                         Optional.of(code),
                         service(counted)),
                 counts.resolve("1.counts"));
+        long jvms = tests.stream().mapToLong(test -> test.number("jvms")).max().orElse(1);
+        for (long jvm = 2; jvm <= jvms; jvm++) {
+            Files.copy(counts.resolve("1.counts"), counts.resolve(jvm + ".counts"));
+        }
         return counts;
     }
 
@@ -103,11 +109,11 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
 
     private ProductionCounts production(List<ScriptedTest> tests, ToIntFunction<CodeCounts.Unit> index) {
         return new ProductionCounts(
-                tests.stream().map(ScriptedTest::scaffolding).toList(),
+                tests.stream().map(test -> test.scaffolding(index)).toList(),
                 tests.stream()
                         .flatMap(test -> test.part("set-up"))
                         .map(part -> new ProductionCounts.SetUp(
-                                part.counts("<init>"), part.details(main, index), part.scaffolding()))
+                                part.counts("<init>"), part.details(main, index), part.scaffolding(index)))
                         .toList(),
                 tests.stream()
                         .flatMap(test -> test.part("thread"))

@@ -33,13 +33,16 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code m0>m1x10=7000}: the cost of direct calls on an unchanged line of {@code m0};
  *       {@code >>} on its changed one
- *   <li>{@code own=N}: the instructions of each method itself
+ *   <li>{@code own=N}: the instructions of each method itself; {@code lambda=N}: those of the lambda in {@code m0}
  *   <li>{@code json-bind=N} and {@code json-api=N}: those of a jar
- *   <li>{@code objects=N}, {@code bytes=N}: what the test and its last method allocate
+ *   <li>{@code objects=N}, {@code bytes=N}: what the test and its last method allocate, or with {@code throughout}
+ *       all its methods and calls
  *   <li>{@code once=N}: further one-time work; {@code runs=N}: how often it runs; {@code peak=N}: its costliest run
  *   <li>{@code edited}; {@code recompiled}, with the same source; {@code nested}, in the class {@code A$Inner}
  *   <li>{@code fails}, {@code hangs}, {@code skipped}, {@code retried}, {@code lost}, {@code overflows}: how it ends
+ *   <li>{@code throws}: it ends with an exception, but the build reports no failure
  *   <li>{@code uncounted}: its JVM cannot count {@code Cart}; {@code exact}: its JVM counts in another unit
+ *   <li>{@code waitless}: its JVM does not count waits; {@code jvms=N}: so many JVMs have the same counts
  *   <li>{@code mocks=N}: further instructions in scaffolding; {@code whole}: its JVM does not keep that apart
  *   <li>{@code incidental=N}, {@code turns=N}, {@code mock.calls=N}: those events of each of its methods and calls
  *   <li>{@code locks=N}, {@code shared=N}: the locks that they take, and how many of those are shared
@@ -47,7 +50,8 @@ import java.util.stream.Stream;
  *   <li>{@code started:WORD}: the same for a thread that it starts itself
  *   <li>{@code sql.statements=N}, or another of the {@link #METRICS}: like {@code objects}
  *   <li>{@code first:WORD}, {@code cheapest:WORD}: what differs in its first run, and in its cheapest later one
- *   <li>{@code endpoint}: it is the endpoint {@code /a}, and its runs are requests; {@code direct}: on a test's thread
+ *   <li>{@code endpoint}: it is the endpoint {@code /a}, and its runs are requests; {@code direct}: on a test's thread;
+ *       {@code async}: other threads do all the work of its first request
  *   <li>{@code untotalled}: the cost of its methods with their callees is unknown
  *   <li>{@code arguments=N}: the digest of its arguments; {@code loop=N}: the instructions of the test method itself
  * </ul>
@@ -61,6 +65,8 @@ record ScriptedTest(String name, Map<String, Long> words) {
             "file.reads",
             "file.writes",
             "bytes.processed",
+            "file.bytes.written",
+            "exceptions",
             "waits",
             "waits.micros");
 
@@ -70,7 +76,8 @@ record ScriptedTest(String name, Map<String, Long> words) {
     private static final Pattern WORD = Pattern.compile(
             "((set-up|thread|started|first|cheapest):)?([a-z]|t\\d+|" + CALL + "|" + String.join("|", METRICS)
                     + "|own|json-(api|bind)|objects|bytes|once|runs|peak|edited|recompiled|nested|fails|hangs|skipped|retried|lost"
-                    + "|overflows|uncounted|exact|mocks|whole|incidental|turns|locks|shared|mock.calls|endpoint|direct|untotalled|arguments|loop)");
+                    + "|overflows|uncounted|exact|mocks|whole|incidental|turns|locks|shared|mock.calls"
+                    + "|endpoint|direct|untotalled|arguments|loop|lambda|throughout|waitless|jvms|async|throws)");
 
     /** Semicolons separate the tests. */
     static List<ScriptedTest> parseAll(String run) {
@@ -102,7 +109,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
         return own.isEmpty() ? Stream.empty() : Stream.of(new ScriptedTest(name, own));
     }
 
-    ProductionCounts.Scaffolding scaffolding() {
+    ProductionCounts.Scaffolding scaffolding(ToIntFunction<CodeCounts.Unit> index) {
         Map<String, Long> rest = new LinkedHashMap<>(words);
         rest.remove("mocks");
         PointCounts without = new ScriptedTest(name, rest).counts();
@@ -111,7 +118,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 new Cost((runs() - 1) * number("mocks"), 0, 0),
                 without.lowest(),
                 without.highest(),
-                List.of());
+                is("loop") && is("mocks") ? List.of(itself(index)) : List.of());
     }
 
     boolean is(String word) {
@@ -155,7 +162,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
         Cost later = total(Math.min(1, runs() - 1), 0);
         MethodName row =
                 is("endpoint") ? new MethodName("", "/" + name, "") : new MethodName(className(), method, "()V");
-        long thrown = is("fails") || is("hangs") || is("retried") ? 1 : 0;
+        long thrown = is("fails") || is("hangs") || is("retried") || is("throws") ? 1 : 0;
         return new PointCounts(
                 row.className(),
                 row,
@@ -186,16 +193,15 @@ record ScriptedTest(String name, Map<String, Long> words) {
     }
 
     ServiceCounts.Row serviceRow() {
-        return new ServiceCounts.Row(
-                is("endpoint") ? ServiceCounts.Kind.ENDPOINT : ServiceCounts.Kind.TEST, is("direct"), NONE, NONE);
+        ServiceCounts.Kind kind = is("endpoint") ? ServiceCounts.Kind.ENDPOINT : ServiceCounts.Kind.TEST;
+        return new ServiceCounts.Row(kind, is("direct"), is("async") ? counts().first() : NONE, NONE);
     }
 
     /** @param index gives each unit of code its number in the counts file */
     CodeCounts.Point details(ScriptedCode code, ToIntFunction<CodeCounts.Unit> index) {
         List<Use> uses = new ArrayList<>();
         if (!is("endpoint")) {
-            int itself = index.applyAsInt(new CodeCounts.Method(counts().method()));
-            uses.add(new Use(itself, words.getOrDefault("loop", 1L), 0, 0));
+            uses.add(itself(index));
         }
         List<InclusiveCost> costs = new ArrayList<>();
         String last = words.keySet().stream().filter(CALL.asMatchPredicate()).reduce("", (one, next) -> next);
@@ -203,8 +209,10 @@ record ScriptedTest(String name, Map<String, Long> words) {
             Matcher call = CALL.matcher(word);
             if (word.startsWith("json-")) {
                 uses.add(new Use(index.applyAsInt(code.jar(word)), instructions, 0, 0));
+            } else if (word.equals("lambda")) {
+                uses.add(new Use(index.applyAsInt(new CodeCounts.Method(ScriptedCode.LAMBDA)), instructions, 0, 0));
             } else if (call.matches()) {
-                InclusiveCost cost = cost(call, word.equals(last) ? runs() : 0);
+                InclusiveCost cost = cost(call, word.equals(last) || is("throughout") ? runs() : 0);
                 costs.add(cost);
                 if (call.group(2) == null) {
                     uses.add(new Use(
@@ -227,6 +235,11 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 is("overflows") ? "it overflowed the stack in Cart.m5" : "",
                 started,
                 is("untotalled") ? List.of() : costs);
+    }
+
+    private Use itself(ToIntFunction<CodeCounts.Unit> index) {
+        return new Use(
+                index.applyAsInt(new CodeCounts.Method(counts().method())), words.getOrDefault("loop", 1L), 0, 0);
     }
 
     private InclusiveCost cost(Matcher call, long allocatingRuns) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,11 +30,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the cases in the tables {@code *verdicts.txt}, from the builds to the report. */
 final class VerdictTableTest {
     private static final Path TABLES = Path.of("src/test/resources/suite");
-    private static final String SAVED = "saved-verdicts.txt";
+
+    /** Begins the names of the tables whose base is a saved baseline. */
+    private static final String SAVED = "saved-";
 
     private static final Pattern KEY = Pattern.compile(
-            "(base|now|mixed)( again| narrow| plain)?|change|hot|options|limit|accept|jar|outside|module|broken|cached"
-                    + "|verdict|rule|needs|waiver|says|never says|saves|then runs");
+            "(base|now|mixed)( again| narrow| plain)?|code|change|hot|options|limit|accept|jar|outside|module"
+                    + "|broken|cached|verdict|rule|needs|waiver|says|never says|saves|then runs");
 
     private static final Pattern OPTIONS = Pattern.compile("( ?(strict|require-checked|rerun|save))*");
 
@@ -41,20 +44,24 @@ final class VerdictTableTest {
     Path folder;
 
     static Stream<Arguments> cases() throws IOException {
+        return casesInTables(name -> !name.startsWith(SAVED));
+    }
+
+    static Stream<Arguments> savedBaselines() throws IOException {
+        return casesInTables(name -> name.startsWith(SAVED));
+    }
+
+    private static Stream<Arguments> casesInTables(Predicate<String> names) throws IOException {
         List<Arguments> cases = new ArrayList<>();
         try (Stream<Path> files = Files.list(TABLES)) {
             for (String name :
                     files.map(file -> file.getFileName().toString()).sorted().toList()) {
-                if (name.endsWith("verdicts.txt") && !name.equals(SAVED)) {
+                if (name.endsWith("verdicts.txt") && names.test(name)) {
                     casesIn(name).forEach(cases::add);
                 }
             }
         }
         return cases.stream();
-    }
-
-    static Stream<Arguments> savedBaselines() throws IOException {
-        return casesIn(SAVED);
     }
 
     private static Stream<Arguments> casesIn(String table) throws IOException {
