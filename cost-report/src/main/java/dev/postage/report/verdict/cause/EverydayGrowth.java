@@ -26,9 +26,7 @@ final class EverydayGrowth {
     static final Rule<GrownRow> SET_UP = new Rule<>(
             "set-up",
             "Without `--strict`, a set-up method only gets a notice if it keeps the limits together with its tests.",
-            it -> it.allowsNotice()
-                    && it.cost().isSetUp()
-                    && isSmallBesideTests(it.row(), it.suite().unedited()));
+            it -> it.allowsNotice() && isSmallBesideTests(it.row(), it.suite().unedited()));
 
     private EverydayGrowth() {}
 
@@ -47,7 +45,7 @@ final class EverydayGrowth {
                 });
     }
 
-    /** Whether a set-up method keeps its limits together with its tests, as after preparing their work in advance. */
+    /** Whether it is a set-up method that keeps its limits together with its tests, as after taking over their work. */
     private static boolean isSmallBesideTests(OwnGrowth setUp, List<OwnGrowth> rows) {
         List<OwnGrowth> tests = rows.stream()
                 .filter(row -> setUp.test().cost().prepares(row.test().cost()))

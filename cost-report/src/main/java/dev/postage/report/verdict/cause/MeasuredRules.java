@@ -74,7 +74,7 @@ public final class MeasuredRules implements CauseFinder {
                         worst,
                         cause,
                         inRow.stream()
-                                .filter(cost -> cost.change().equals(cause) && !cost.isLibrary())
+                                .filter(cost -> cost.change().equals(cause))
                                 .findFirst()
                                 .map(cost -> perCall(cost.before(), cost.now().total()))
                                 .orElse(List.of())));
