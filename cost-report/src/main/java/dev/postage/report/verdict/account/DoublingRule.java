@@ -71,7 +71,7 @@ public final class DoublingRule {
 
     private final MethodWorkload work;
 
-    /** The compared methods by {@linkplain MethodCost#calledAs what their calls are known by}, and those that make such calls. */
+    /** The compared methods and their callers, by {@linkplain MethodCost#calledAs what the calls are known by}. */
     private final Map<String, List<MethodKey>> callees;
 
     private final Map<String, List<MethodKey>> callers = new HashMap<>();
@@ -170,8 +170,7 @@ public final class DoublingRule {
                 .filter(namesakes ->
                         namesakes != null && work.after(method).spentIn(namesakes.get(0)) > Math.max(0, added * 4 / 5))
                 .flatMap(List::stream)
-                .anyMatch(callee -> !callee.equals(method)
-                        && work.after(callee).spentIn(method) == 0
+                .anyMatch(callee -> work.after(callee).spentIn(method) == 0
                         && metricOf(callee).isPresent()
                         && !tookOverWork(callee, metric)
                         && isMostOf(growth(callee, metric), growth(method, metric)));

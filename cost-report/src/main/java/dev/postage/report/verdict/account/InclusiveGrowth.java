@@ -78,7 +78,6 @@ final class InclusiveGrowth {
             return growth;
         }
         // a baseline has no callers, so any method that now runs less may have been called by a replaced line
-        // line
         return growth
                 - before.keySet().stream()
                         .filter(other -> !called.contains(other) && !isEdited(other))
