@@ -38,20 +38,24 @@ public final class Comparisons {
         TreeMap<String, Recorded> entries =
                 new TreeMap<>(BaselineFile.of("main", before).scenarios());
         if (old) {
-            entries.replaceAll((name, entry) -> new Recorded(
-                    entry.figures(),
-                    entry.coverage(),
-                    entry.fingerprint(),
-                    entry.methods(),
-                    entry.types(),
-                    entry.spread(),
-                    List.of()));
+            entries.replaceAll((name, entry) -> withoutDefaultLimits(entry));
         }
         Judge judge = new Judge(Optional.of(new BaselineFile("main", true, entries)), List.of());
         List<ScenarioResult> results = now.stream()
                 .<ScenarioResult>map(cost -> judge.judge(cost, List.of()))
                 .toList();
         return ReportDocument.read(ReportDocument.of(new Report(results, false)).json());
+    }
+
+    static Recorded withoutDefaultLimits(Recorded entry) {
+        return new Recorded(
+                entry.figures(),
+                entry.coverage(),
+                entry.fingerprint(),
+                entry.methods(),
+                entry.types(),
+                entry.spread(),
+                List.of());
     }
 
     /** Saves the baseline of a suite, and returns its text. */

@@ -1,0 +1,114 @@
+package dev.postage.report.compare.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.Unchecked;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which rows of a suite are left unchecked, and for what reason. */
+final class UncheckedRowsTest {
+    private static final Optional<String> MAIN = Optional.of("main");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aFailingTestIsNotChecked() throws Exception {
+        JudgedSuite judged = check("a=1k m0=50", "a=900 m0=50 fails", 9);
+
+        assertThat(judged.account().unchecked().values()).containsExactly(Unchecked.FAILING);
+        assertThat(exitCode(judged)).isEqualTo(4);
+    }
+
+    @Test
+    void aFailingTestThatBreaksALimitStillFails() throws Exception {
+        JudgedSuite judged = check("a=1k m0=50", "a=90k m0=89k fails", 9);
+
+        assertThat(judged.account().unchecked()).isEmpty();
+        assertThat(exitCode(judged)).isEqualTo(3);
+    }
+
+    @Test
+    void aFailingTestIsReportedAsFailingEvenWithoutCountsAtTheBase() throws Exception {
+        ReportDocument report = new ScriptedBuilds(
+                        folder, Map.of("change", "m0", "base", "a lost; b=1k m0=50", "now", "a=1k fails; b=1k m0=50"))
+                .compare();
+
+        assertThat(report.exitCode()).isEqualTo(1);
+        assertThat(report.suites().get(0).checked().notChecked())
+                .map(row -> row.reason())
+                .containsExactly(Unchecked.FAILING);
+    }
+
+    @Test
+    void aRepairedTestIsNotCheckedEvenIfItCostsTheSame() throws Exception {
+        JudgedSuite judged = check("a=1k m0=50 fails", "a=1k m0=50", 9);
+
+        assertThat(judged.account().unchecked().values()).containsExactly(Unchecked.REPAIRED);
+        assertThat(exitCode(judged)).isZero();
+    }
+
+    @Test
+    void aTestThatASecondRunClearsIsChecked() throws Exception {
+        SuiteGate gate = new SuiteGate(folder, List.of(), MAIN, MAIN, Optional.empty());
+        gate.save(suite("", "a=10k m0=5k"));
+
+        JudgedSuite judged = gate.judge(suite("m0+", "a=50k m0=45k"), Optional.of(suite("m0+", "a=10k m0=5k")));
+
+        assertThat(judged.account().unchecked()).isEmpty();
+        assertThat(exitCode(judged)).isZero();
+    }
+
+    @Test
+    void withoutLimitsAFailingTestIsMeasuredLikeAnyOther() throws Exception {
+        SuiteGate gate = new SuiteGate(folder, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+
+        assertThat(gate.judge(suite("", "a=1k m0=50 fails")).account().unchecked())
+                .isEmpty();
+    }
+
+    @Test
+    void anOlderBaselineStillPassesIfEveryTestIsEdited() throws Exception {
+        assertThat(exitCode(check("a=1k m0=50", "a=1k m0=50 edited", 9))).isEqualTo(4);
+        assertThat(exitCode(check("a=1k m0=50", "a=1k m0=50 edited", 5))).isZero();
+    }
+
+    @Test
+    void anOlderBaselineNamesNoneOfTodaysRules() throws Exception {
+        assertThat(check("a=1k m0=50", "a=1k m0=50; b=1k", 7).tests())
+                .hasSize(2)
+                .allMatch(row -> row.rule().isEmpty());
+    }
+
+    /** Checks a change to {@code m0} against a baseline of that version of the format. */
+    private JudgedSuite check(String base, String now, int version) throws Exception {
+        SuiteGate gate =
+                new SuiteGate(Files.createTempDirectory(folder, "project"), List.of(), MAIN, MAIN, Optional.empty());
+        Path file = gate.save(suite("", base)).orElseThrow();
+        Files.writeString(file, Files.readString(file).replace("version 9", "version " + version));
+        return gate.judge(suite("m0+", now));
+    }
+
+    private SuiteCost suite(String change, String tests) throws Exception {
+        return new ScriptedBuilds(folder, Map.of("change", change, "now", tests))
+                .counter(ScriptedBuilds.NOW)
+                .count()
+                .suites()
+                .get("");
+    }
+
+    private static int exitCode(JudgedSuite judged) {
+        return new Account(ReportDocument.of(judged, false)).settled(false).exitCode();
+    }
+}
