@@ -32,7 +32,7 @@ public final class OutsideGrowth {
             it -> it.growth().isBeyondDoubt(it.rows())
                     && !it.growth().code.isMostlyScaffolding(it.growth().now.remainder()));
 
-    /** Background work that is over its limit after a change. */
+    /** Background work after a change that can have added to it. */
     public record Background(OutsideGrowth growth, List<JudgedTest> rows) {}
 
     private final SuiteCost suite;
@@ -125,7 +125,7 @@ public final class OutsideGrowth {
         Optional<Site> cause = code.causeInBackground();
         List<MetricId> grown =
                 grown(LimitProfile.SUITE_REMAINDER, expected(cause).remainder(), now.remainder());
-        boolean fails = !grown.isEmpty() && cause.isPresent() && BACKGROUND_TOTAL.appliesTo(new Background(this, rows));
+        boolean fails = cause.isPresent() && BACKGROUND_TOTAL.appliesTo(new Background(this, rows));
         return grown.stream()
                 .map(metric -> new LargeGrowth(
                         Part.REMAINDER,
