@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.ReadPath;
 import dev.postage.report.cost.code.BuiltCode;
 import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.Edits;
 import dev.postage.report.cost.code.ItemCall;
 import dev.postage.report.cost.code.ItemCalls;
 import dev.postage.report.cost.code.MainCode;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.QueryFinding;
+import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.section.comparison.QuerySections;
+import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.sample.Db;
+import dev.postage.report.sample.SampleSuite;
 import dev.postage.report.sample.Sources;
 import dev.postage.report.verdict.account.QueryRules;
 import java.io.IOException;
@@ -24,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compiles and runs both sides of each case in {@code reads.txt}. */
 final class QueryComparisonTest {
@@ -149,6 +156,56 @@ final class QueryComparisonTest {
                 .isEqualTo(lost);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void blamesALostConditionOnTheEditedMethodAndFailsItIfStrict(boolean strict) throws Exception {
+        String source = SHOP.formatted("void run(List<Integer> ids) { query(\"select a from t[[ where b = ?|]]\"); }");
+
+        assertThat(withTests(source, test("select a from t where b = ?", 1), test("select a from t", 1), strict))
+                .map(found -> List.of(found.waste().rule(), found.cause(), found.fails()))
+                .containsExactly(List.of(QueryFinding.LOST_CONDITION, "Shop#run", strict));
+    }
+
+    @Test
+    void anOldLoopFailsIfAChangeElsewhereMakesATestRunItsStatement() throws Exception {
+        String source = SHOP.formatted("void run(List<Integer> ids) { for (int id : ids) weight(id); }");
+        SampleSuite before = test("select id from jar", 1);
+        String sql = "select grams from jar where id = ?";
+
+        assertThat(withTests(source, before, test(sql, 9).edit("open"), /* strict= */ false))
+                .map(found -> List.of(found.cause(), found.fails()))
+                .containsExactly(List.of("Shop#open", true));
+        assertThat(withTests(source, before, test("select id from jar", 9).edit("open"), /* strict= */ false))
+                .as("another statement has broken the limit")
+                .isEmpty();
+    }
+
+    /** A test that calls {@code run} after {@code open}, and executes one statement. */
+    private static SampleSuite test(String sql, long times) {
+        return new SampleSuite()
+                .source("Shop", "class Shop { void open() {} void run() {} void query() {} }")
+                .row("ShopTest.runs", 1, 100, "Shop.open", "Shop.run", "Shop.query")
+                .statement("ShopTest.runs", sql, times);
+    }
+
+    private static List<QueryFinding> withTests(String source, SampleSuite before, SampleSuite after, boolean strict)
+            throws Exception {
+        Optional<String> name = Optional.of("main");
+        SuiteGate gate =
+                new SuiteGate(Files.createTempDirectory(folder, "shop"), List.of(), name, name, Optional.empty());
+        gate.save(before.read(folder));
+        SuiteCost counts = after.read(folder);
+        TestSuite judged = TestSuite.of(gate.judge(counts), /* saving= */ false, Optional.empty());
+        Side base = run(source, "$1");
+        Side now = run(source, "$2");
+        return new QueryComparison(now.paths(), counts.tests(), now.code(), editsOf(base, now), List.of())
+                .find(List.of(judged), base::code, strict);
+    }
+
+    private static Edits editsOf(Side base, Side now) {
+        return BuiltCode.of(Map.of("", base.classes())).editsIn(Map.of("", now.classes()));
+    }
+
     private static List<String> compare(Side base, Side now, List<ReadPath> seenAtBase) throws Exception {
         List<QueryFinding> found = comparison(base, now, seenAtBase).find(List.of(), base::code, false);
         return QueryComparison.worthReporting(found, waste -> false).stream()
@@ -161,7 +218,7 @@ final class QueryComparisonTest {
                 now.paths(),
                 List.of(),
                 now.code(),
-                BuiltCode.of(Map.of("", base.classes())).editsIn(Map.of("", now.classes())),
+                editsOf(base, now),
                 ItemCall.traces(ItemCalls.in(seenAtBase, base.code())));
     }
 
