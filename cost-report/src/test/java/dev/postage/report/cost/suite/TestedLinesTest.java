@@ -11,6 +11,7 @@ import dev.postage.report.cost.code.MainResources;
 import dev.postage.report.cost.code.MethodCode;
 import dev.postage.report.cost.code.ProjectCode;
 import dev.postage.report.cost.code.ProjectFiles;
+import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.waste.ChangedLineWaste;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.runs.CallTree;
@@ -125,6 +126,26 @@ final class TestedLinesTest {
         assertThat(lines.lines())
                 .map(line -> line.cost().method() + " " + lines.inOrdinaryRows(line.cost()))
                 .containsExactly("build 9000500", "ready 70000", "run 1800");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            a line goes by its own tests,            Till, run,   7, 9100
+            one without a cost by its method's,      Till, run,   3, 300
+            no test has run a method of that name,   Till, build, 1, 9223372036854775807
+            nor one of another class,                Cart, run,   1, 9223372036854775807
+            """)
+    void findsTheTestsOfALine(String story, String type, String method, int line, long instructions)
+            throws IOException {
+        SourceSite rare = new SourceSite("Till.java", 7, "", "java.lang.String#split");
+        test(call("run", 1, 100));
+        test(call("run", 1, 100));
+        test(
+                call("run", 1, 100),
+                new InclusiveCost(new MethodName("Till", "run", rare.appendTo("(I)V")), 1, 9000, 0, Map.of()));
+        LineCost place = new LineCost(type, method, "Till.java", line, "", Counts.ZERO, Optional.empty());
+
+        assertThat(count("", 1).inOrdinaryRows(place)).as(story).isEqualTo(instructions);
     }
 
     @Test
