@@ -49,6 +49,7 @@ public final class SampleSuite {
     private final Map<String, InclusiveCost> background = new LinkedHashMap<>();
     private final List<OwnResource> resources = new ArrayList<>();
     private final Map<String, ItemCount> statements = new HashMap<>();
+    private final List<Coverage.Uncounted> uncounted = new ArrayList<>();
     private List<String> testTools = List.of();
     private String processor = "amd64";
     private boolean separatesScaffolding = true;
@@ -119,6 +120,11 @@ public final class SampleSuite {
         return this;
     }
 
+    public SampleSuite uncounted(String code, String reason) {
+        uncounted.add(new Coverage.Uncounted(code, reason));
+        return this;
+    }
+
     public SampleSuite onArm() {
         processor = "aarch64";
         return this;
@@ -140,7 +146,7 @@ public final class SampleSuite {
                         new TreeMap<>(Map.of(
                                 "java.runtime.version", "17.0.15+6", "unit", "instructions", "os.arch", processor)),
                         0,
-                        new Coverage(1, 1, 0, 0, List.of(), List.of()),
+                        new Coverage(1, 1, 0, 0, List.of(), uncounted),
                         methods,
                         List.of(),
                         List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), totals)),
