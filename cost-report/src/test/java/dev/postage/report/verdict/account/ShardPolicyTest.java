@@ -42,6 +42,16 @@ final class ShardPolicyTest {
                 .isEqualTo(ExitCode.LIMIT_BREACHED);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "NOT_COMPARABLE, true, WITHIN_LIMITS",
+        "NOT_COMPARABLE, false, NOT_COMPARABLE",
+        "LIMIT_BREACHED, true, LIMIT_BREACHED"
+    })
+    void aShardWithOnlyNewTestsLeavesTheComparisonToTheOthers(ExitCode alone, boolean onlyNew, ExitCode expected) {
+        assertThat(ShardPolicy.ofSuite(alone, onlyNew)).isEqualTo(expected);
+    }
+
     private static Set<State> states(String names) {
         return Stream.of(names.split(" ", 0)).map(State::valueOf).collect(Collectors.toSet());
     }
