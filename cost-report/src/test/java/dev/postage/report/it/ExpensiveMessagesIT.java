@@ -19,14 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 final class ExpensiveMessagesIT {
     private static final String LOWERED = "measuring 100 messages, because each takes over 500,000 instructions";
 
-    /** Its messages are expensive, and leak, if the file {@code version} says 2.2. */
+    /**
+     * Its messages are expensive, and leak, if the file {@code version} says 2.2. Each round of the loop has a thousand
+     * instructions, which are counted but take no time, because the JIT removes them.
+     */
     private static final String SOURCE = """
             import java.nio.file.*;
             public class Sum {
                 static Object[] kept;
-                static long total;
                 static void add(boolean expensive) {
-                    for (int i = expensive ? 150_000 : 10; i > 0; i--) total += i;
+                    for (int i = expensive ? 1_350 : 1; i > 0; i--) { int unused; %s}
                     if (expensive) kept = new Object[] {kept};
                 }
                 public static void main(String[] arguments) throws Exception {
@@ -35,13 +37,14 @@ final class ExpensiveMessagesIT {
                     System.out.println(arguments[0]);
                 }
             }
-            """;
+            """.formatted("unused = i; ".repeat(500));
+
+    /** Shared, so that Maven resolves each release only once. */
+    @TempDir
+    private static Path home;
 
     @TempDir
     private Path folder;
-
-    @TempDir
-    private Path home;
 
     @BeforeEach
     void compile() throws IOException {
@@ -87,22 +90,22 @@ final class ExpensiveMessagesIT {
     void explainsAFixedLengthFromAShorterRun() throws Exception {
         Files.writeString(folder.resolve("version"), "2.2");
 
-        assertThat(run("count --at 1,400,800 --limit *:objects<=0", "", Map.of())
+        assertThat(run("count --at 400,800 --limit *:objects<=0", "", Map.of())
                         .ends(3)
                         .out())
-                .contains("Sum.add(Sum.java:7) allocates Object[]: 1 object");
+                .contains("Sum.add(Sum.java:6) allocates Object[]: 1 object");
     }
 
     @Test
     void takesRoughLinesRatherThanMinutesIfAListGrowsInSteps() throws Exception {
-        compile(SOURCE.replace("150_000", "7_000_000")
+        compile(SOURCE.replace("1_350", "63_000")
                 .replace("Object[] kept;", "java.util.List<Object> kept = new java.util.ArrayList<>();")
                 .replace("kept = new Object[] {kept}", "kept.add(null)"));
         Files.writeString(folder.resolve("version"), "2.2");
 
-        CommandLineRun run = run("count --at 1,100,200 --limit *:instructions<=1000", "", Map.of());
+        CommandLineRun run = run("count --at 100,200 --limit *:instructions<=1000", "", Map.of());
 
-        assertThat(run.ends(3).out()).contains("Sum.add(Sum.java:6)");
+        assertThat(run.ends(3).out()).contains("Sum.add(Sum.java:5)");
         assertThat(run.err()).contains("The source lines of Sum are rough in objects");
     }
 
