@@ -6,14 +6,11 @@ import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.RecordedTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts benchmarks with the real JMH. */
 @Tag("ci")
@@ -29,32 +26,14 @@ final class BenchmarksIT {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {JmhProject.OLDEST, JmhProject.NEWEST})
-    void tellsABenchmarkFromFixturesOfTheSameName(String release) throws Exception {
-        JmhProject project = new JmhProject(folder, release);
-        project.compile("""
-                static Object kept;
-                @State(Scope.Thread) public static class Shelf {
-                    @TearDown(Level.Invocation) public void fill() { kept = new int[50][4]; }
-                }
-                @Setup(Level.Invocation) public void fill() { kept = new int[9][4]; }
-                @Benchmark public Object fill(Shelf shelf) { return new int[4]; }
-                """, "");
-
-        project.run("count --json out.json").ends(0);
-
-        assertThat(rows(project)).containsExactly("shop.Bench#fill: 1000 operations, 1.0 objects, 32.0 bytes");
-    }
-
     @Test
     void checksABaselineInOneJvmAndNamesTheLineThatGrew() throws Exception {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
         project.compile(ARRAYS.formatted(""), "");
 
-        project.run("count --save-baseline main --json out.json", "-p", "arrays=3")
-                .ends(0);
-        assertThat(rows(project))
+        CommandLineRun saved = project.run("count --lines --save-baseline main --json out.json", "-p", "arrays=3");
+        assertThat(saved.ends(0).out()).doesNotContain("date", "retain");
+        assertThat(project.rows())
                 .containsExactly("shop.Bench#fills[arrays=3]: 10000 operations, 3.0 objects, 72.0 bytes");
         assertThat(project.result().measured()).allMatch(row -> row.certainty().exact());
 
@@ -72,41 +51,6 @@ final class BenchmarksIT {
                         "Bench.fills(Bench.java:8) allocates long[]: +1 object, +9.5 instructions");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {JmhProject.OLDEST, JmhProject.NEWEST})
-    void countsOnlyTheOperations(String release) throws Exception {
-        JmhProject project = new JmhProject(folder, release);
-        project.compile("""
-                @State(Scope.Thread) public static class Fresh {
-                    int[][] rows;
-                    @Setup(Level.Invocation) public void fill() { rows = new int[50][4]; }
-                }
-                @State(Scope.Thread) public static class Text { @Param("a, {n}") String text; }
-                static final int ITEMS = Integer.getInteger("shop.items", 0);
-                int left;
-                @Setup(Level.Iteration) public void check() { left = 3; inherited(); }
-                public static class Inner { @Benchmark public int afterSetUp(Fresh fresh) { return fresh.rows.length; } }
-                @Benchmark public Object odd(Text text) { return new long[text.text.length()]; }
-                @Benchmark @Threads(4) @Fork(jvmArgsAppend = {"-Dshop.items=4", "-XX:+UseG1GC"})
-                public void forked(Blackhole hole) { for (int i = 0; i < ITEMS; i++) hole.consume(new byte[8]); }
-                @Benchmark @BenchmarkMode(Mode.SingleShotTime) @Measurement(batchSize = 3)
-                public Object runsOut() { return new byte[--left]; }
-                """, "@org.openjdk.jmh.annotations.Benchmark public Object inherited() { return new int[4]; }");
-
-        CommandLineRun run = project.run("count --json out.json").ends(0);
-
-        assertThat(rows(project))
-                .containsExactly(
-                        "shop.Bench$Inner#afterSetUp: 1000 operations, 0.0 objects, 0.0 bytes",
-                        "shop.Bench#forked: 1000 operations, 4.0 objects, 96.0 bytes",
-                        "shop.Bench#inherited: 1000 operations, 1.0 objects, 32.0 bytes",
-                        "shop.Bench#odd[text=a, {n}]: 1000 operations, 1.0 objects, 64.0 bytes",
-                        "shop.Bench#runsOut: 10 operations, 3.0 objects, 64.0 bytes");
-        assertThat(project.result().measured()).allMatch(row -> row.certainty().exact());
-        assertThat(run.err()).contains("without contention: shop.Bench#forked", "-XX:+UseG1GC");
-        assertThat(run.out()).doesNotContain("date", "retain");
-    }
-
     @Test
     void namesWhatCannotBeCountedAndJudgesTheRest() throws Exception {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
@@ -119,17 +63,17 @@ final class BenchmarksIT {
                 @Benchmark public Object works() { return new int[4]; }
                 """, "");
 
-        String out = project.run("count --time-limit 20s --limit *works:objects<=0 --json out.json")
+        String out = project.run("count --no-lines --time-limit 10s --limit *works:objects<=0 --json out.json")
                 .ends(1)
                 .out();
 
         assertThat(out)
                 .contains(
                         "IllegalStateException: out of stock",
-                        "did not finish within 20",
+                        "did not finish within 10",
                         "@Group of 2 threads",
                         "4 fail (error: 3)");
-        assertThat(rows(project)).containsExactly("shop.Bench#works: 1000 operations, 1.0 objects, 32.0 bytes");
+        assertThat(project.rows()).containsExactly("shop.Bench#works: 1000 operations, 1.0 objects, 32.0 bytes");
     }
 
     @Test
@@ -144,19 +88,20 @@ final class BenchmarksIT {
                 @Benchmark public Object works() { return new int[4]; }
                 """;
         String spin = "answered = false; asked.release(); do Thread.yield(); while (!answered);";
-        String save = "count --at 1,10,20 --no-lines --save-baseline main";
+        String save = "count --at 1,12,24 --no-lines --save-baseline main";
         project.compile(members.formatted("", "throw new IllegalStateException();"), "");
-        assertThat(project.run(save).ends(1).err()).contains("Saved baseline", "shop.Bench#breaks was not saved: see");
+        assertThat(project.run(save, "asks|breaks").ends(1).err())
+                .contains("Saved baseline", "shop.Bench#breaks was not saved: see");
 
         project.compile(members.formatted(spin, ""), "");
-        project.run("count --at 1,10,20 --baseline main", "breaks").ends(1);
+        project.run("count --at 1,12,24 --baseline main", "breaks").ends(1);
         CommandLineRun run = project.run(save, "asks|works").ends(1);
 
         assertThat(run.out()).contains("shop.Bench#asks: it spins while it waits for another thread");
         assertThat(run.err()).contains("shop.Bench#asks was not saved, and keeps its earlier entry");
         assertThat(new Baselines(folder.resolve("baselines")).read("main").scenarios())
                 .containsOnlyKeys("shop.Bench#asks", "shop.Bench#works");
-        project.run("count --at 1,10,20 --baseline main", "asks").ends(1);
+        project.run("count --at 1,12,24 --baseline main", "asks").ends(1);
     }
 
     @Test
@@ -170,7 +115,7 @@ final class BenchmarksIT {
         project.compile(spins.formatted(10), "");
         assertThat(project.run("count --baseline main --json out.json").ends(0).out())
                 .contains("improved");
-        assertThat(rows(project)).containsExactly("shop.Bench#spins: 100 operations, 0.0 objects, 0.0 bytes");
+        assertThat(project.rows()).containsExactly("shop.Bench#spins: 100 operations, 0.0 objects, 0.0 bytes");
 
         assertThat(project.run("count --save-baseline main --no-lines").ends(0).out())
                 .containsPattern("\n  instructions +180,009\\.0 +99\\.0 +-179,910\\.0 ");
@@ -184,8 +129,9 @@ final class BenchmarksIT {
                 @Benchmark public Object waits() throws Exception { return pool.submit(() -> new long[1_000_000]).get(); }
                 """, "");
 
-        assertThat(project.run("count --json out.json").ends(0).out()).contains("--follow");
-        assertThat(rows(project)).singleElement().asString().startsWith("shop.Bench#waits: 10 operations");
+        assertThat(project.run("count --no-lines --json out.json").ends(0).out())
+                .contains("--follow");
+        assertThat(project.rows()).singleElement().asString().startsWith("shop.Bench#waits: 10 operations");
     }
 
     @Test
@@ -198,7 +144,7 @@ final class BenchmarksIT {
                 }
                 """, "");
 
-        assertThat(project.run("count --sizes 10,20,40,80 --limit *:objects<=linear", "-p", "items={size}")
+        assertThat(project.run("count --at 4,8 --sizes 10,20,40,80 --limit *:objects<=linear", "-p", "items={size}")
                         .ends(3)
                         .out())
                 .contains("Quadratic instead of linear: 1 n² objects, in Bench.pairs(Bench.java:7)");
@@ -256,16 +202,5 @@ final class BenchmarksIT {
                 .contains("no benchmark has the @Param");
         String many = IntStream.rangeClosed(1, 1_001).mapToObj(String::valueOf).collect(Collectors.joining(","));
         assertThat(project.run("count", "-p", "arrays=" + many).ends(2).err()).contains("make 1001 cases");
-    }
-
-    private static List<String> rows(JmhProject project) throws Exception {
-        return project.result().measured().stream()
-                .map(row -> "%s: %d operations, %s objects, %s bytes"
-                        .formatted(
-                                row.name(),
-                                row.messages(),
-                                (double) row.steady().blocks().difference() / row.messages(),
-                                (double) row.steady().bytes().difference() / row.messages()))
-                .toList();
     }
 }

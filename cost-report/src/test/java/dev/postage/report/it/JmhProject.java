@@ -74,6 +74,18 @@ record JmhProject(Path folder, String release) {
         return ReportDocument.read(Files.readString(folder.resolve("out.json")));
     }
 
+    /** What an operation of each benchmark in that result costs. */
+    List<String> rows() throws IOException, DocumentException {
+        return result().measured().stream()
+                .map(row -> "%s: %d operations, %s objects, %s bytes"
+                        .formatted(
+                                row.name(),
+                                row.messages(),
+                                (double) row.steady().blocks().difference() / row.messages(),
+                                (double) row.steady().bytes().difference() / row.messages()))
+                .toList();
+    }
+
     /** The class path of JMH and its libraries. */
     String jars() {
         return String.join(
