@@ -61,11 +61,12 @@ final class AwaitedAnswersIT {
             "{port}");
 
     private static final List<String> REQUESTS = List.of(
+            "--at=30,60",
+            "--save-baseline=main",
             "--delivery",
             "Shop#call",
             "--threads",
             "request: GET /prices",
-            "--no-lines",
             "--",
             "-cp",
             "classes",
@@ -79,10 +80,10 @@ final class AwaitedAnswersIT {
     @Test
     void namesTheLineThatHandedTheWriteOver() throws Exception {
         compile(1);
-        count(SERVICE, "--save-baseline").ends(0);
+        count("--save-baseline").ends(0);
         compile(5);
 
-        assertThat(count(SERVICE, "--baseline").ends(3).out())
+        assertThat(count("--baseline").ends(3).out())
                 .contains("GET /prices: each message waits for 5 round trips instead of 1")
                 .containsPattern("Shop.prices\\(Shop.java:9\\).*\\+4 round trips");
     }
@@ -90,24 +91,24 @@ final class AwaitedAnswersIT {
     @Test
     void anOlderBaselineOfRequestsDoesNotTakeThemForARegression() throws Exception {
         compile(2);
-        count(REQUESTS, "--save-baseline").ends(0);
+        Measurement requests = Measurement.of(folder, REQUESTS).ends(0);
         Path file = folder.resolve("baselines/main.txt");
         String withoutRoundTrips = Files.readString(file).replace("  metric socket.roundtrips 2\n", "");
         Files.writeString(file, withoutRoundTrips);
-        assertThat(count(REQUESTS, "--baseline").ends(3).out()).contains("2 round trips");
+        assertThat(requests.judged(folder, "--baseline", "main").ends(3).out()).contains("2 round trips");
 
         Files.writeString(file, withoutRoundTrips.replaceAll("(?m)^.*awaitedAnswers.*\\n", ""));
-        count(REQUESTS, "--baseline").ends(0);
+        requests.judged(folder, "--baseline", "main").ends(0);
     }
 
     private void compile(int times) throws Exception {
         Sources.compile(folder.resolve("classes"), "", Map.of("Shop", SHOP.replace("TIMES", Integer.toString(times))));
     }
 
-    private CommandLineRun count(List<String> program, String option) throws IOException {
+    private CommandLineRun count(String option) throws IOException {
         return CommandLineRun.of(
                 folder,
-                Stream.concat(Stream.of("count", "--at", "30,60", option, "main"), program.stream())
+                Stream.concat(Stream.of("count", "--at", "30,60", option, "main"), SERVICE.stream())
                         .toArray(String[]::new));
     }
 }

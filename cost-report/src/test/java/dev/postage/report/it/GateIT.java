@@ -7,12 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.postage.report.launch.Java25;
 import dev.postage.report.launch.programs.Effort;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,32 +20,32 @@ import org.junit.jupiter.api.io.TempDir;
 /** What stops a build when numbers are exact, and what does not. */
 @Tag("ci")
 final class GateIT {
-    /** Messages of one object and of two. Each is also a baseline of that name. */
-    private static Measurement one;
+    @TempDir
+    private static Path measured;
 
-    private static Measurement two;
+    /** Messages of two objects, and then of one. Each is also a baseline of that name. */
+    private static final OnFirstUse<Measurement> TWO = new OnFirstUse<>(() -> new Efforts(measured)
+            .count("1,10,20", "10", 2, "--delivery", POINT, "--save-baseline", "two")
+            .ends(0));
+
+    private static final OnFirstUse<Measurement> ONE = new OnFirstUse<>(() -> {
+        TWO.get();
+        return new Efforts(measured).count("1,10,20", "10", 1, "--delivery", POINT, "--baseline", "two", "--ratchet");
+    });
 
     @TempDir
     private Path folder;
 
     private Efforts efforts;
 
-    @BeforeAll
-    static void measureTwoObjectsAndThenOne(@TempDir Path measured) throws IOException {
-        Efforts shared = new Efforts(measured);
-        two = shared.count("10,20", "10", 2, "--delivery", POINT, "--save-baseline", "two")
-                .ends(0);
-        one = shared.count("1,10,20", "10", 1, "--delivery", POINT, "--baseline", "two", "--ratchet");
-    }
-
     @BeforeEach
     void measureInTheFolder() {
         efforts = new Efforts(folder);
     }
 
-    private void saveBaselines() throws IOException {
-        one.judged(folder, "--save-baseline", "one").ends(0);
-        two.judged(folder, "--save-baseline", "two").ends(0);
+    private void saveBaselines() throws Exception {
+        ONE.get().judged(folder, "--save-baseline", "one").ends(0);
+        TWO.get().judged(folder, "--save-baseline", "two").ends(0);
         Files.delete(folder.resolve("summary.md"));
     }
 
@@ -73,7 +72,8 @@ final class GateIT {
     @Test
     void theCommentAndTheJobSummarySayWhatGrew() throws Exception {
         saveBaselines();
-        two.judged(folder, "--baseline", "one", "--markdown", "result.md", "--save-baseline", "grown")
+        TWO.get()
+                .judged(folder, "--baseline", "one", "--markdown", "result.md", "--save-baseline", "grown")
                 .ends(3);
         assertThat(folder.resolve("result.md"))
                 .content()
@@ -86,11 +86,32 @@ final class GateIT {
 
     @Test
     void aRatchetTellsShrinkingFromGrowing() throws Exception {
-        assertThat(one.ends(5).out()).contains("1 scenario: 1 pass (improved) (exit code 5)");
+        assertThat(ONE.get().ends(5).out()).contains("1 scenario: 1 pass (improved) (exit code 5)");
         saveBaselines();
-        one.judged(folder, "--baseline", "two").ends(0);
-        two.judged(folder, "--baseline", "two", "--ratchet").ends(0);
-        two.judged(folder, "--baseline", "one", "--ratchet").ends(3);
+        ONE.get().judged(folder, "--baseline", "two").ends(0);
+        TWO.get().judged(folder, "--baseline", "two", "--ratchet").ends(0);
+        TWO.get().judged(folder, "--baseline", "one", "--ratchet").ends(3);
+    }
+
+    @Test
+    void savingOverABaselineShowsWhatChangedAndRewritesOnlyThat() throws Exception {
+        ONE.get().judged(folder, "--save-baseline", "main").ends(0);
+        Path file = folder.resolve("baselines/main.txt");
+        List<String> before = Files.readAllLines(file);
+        assertThat(before).anyMatch(line -> line.matches("  steady \\S+ 1 32"));
+
+        assertThat(TWO.get().judged(folder, "--save-baseline", "main").ends(0).out())
+                .containsPattern("\n  objects +1\\.0 +2\\.0 +\\+1\\.0 +\\+100\\.0 %\n")
+                .contains("Share of JDK classes in the change, per message: +0 instructions, +0 objects, +0 bytes.")
+                .containsPattern(" \\+1\\.0 +\\+32\\.0 +\\+[0-9.]+ ns +" + Effort.class.getName() + "\\.handle");
+        List<String> now = Files.readAllLines(file);
+        assertThat(now).anyMatch(line -> line.matches("  steady \\S+ 2 64"));
+        // what one message costs, the run that is made of it, its work, the method and the type
+        assertThat(now.stream()
+                        .filter(line -> !before.contains(line))
+                        .map(line -> line.strip().replaceFirst(" .*", "")))
+                .containsExactly("steady", "run", "work", "method", "type");
+        TWO.get().judged(folder, "--baseline", "main").ends(0);
     }
 
     @Test
@@ -105,14 +126,14 @@ final class GateIT {
         assertThat(efforts.count("10,20", "10", 1, options).ends(4).out())
                 .containsPattern("Baseline one was recorded with Java \\Q" + now + "\\E, but this run used Java 25\\.");
         assertThat(efforts.scenario().at("/verdict").asText()).isEqualTo("not-comparable");
-        assertThat(one.judged(folder, "--baseline", "newer").ends(4).out())
+        assertThat(ONE.get().judged(folder, "--baseline", "newer").ends(4).out())
                 .containsPattern(
                         "Baseline newer was recorded with Java 25\\.[^,]*, but this run used Java \\Q" + now + "\\E");
     }
 
     @Test
     void oneMeasurementShowsThatJvmsCountTheSame() throws Exception {
-        assertThat(one.judged(folder, "--json", JSON, "--verbose").ends(0).out())
+        assertThat(ONE.get().judged(folder, "--json", JSON, "--verbose").ends(0).out())
                 .containsPattern(" exact +pass")
                 .contains(
                         "exact: each method's counts were identical in the first 9 messages of 3 fresh JVMs and in all 20"

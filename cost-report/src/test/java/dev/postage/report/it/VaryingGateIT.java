@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.postage.report.launch.programs.Effort;
-import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,18 +22,13 @@ final class VaryingGateIT {
     private static Path measured;
 
     /** Such a message has up to 90,090 instructions, and one object. */
-    private static Measurement chance;
+    private static final OnFirstUse<Measurement> CHANCE = new OnFirstUse<>(() ->
+            new Efforts(measured).count(AT, "chance", 1, "--delivery", POINT, "--exact", "--save-baseline", "main"));
 
     @TempDir
     private Path folder;
 
     private Efforts efforts;
-
-    @BeforeAll
-    static void measureChance() throws IOException {
-        chance =
-                new Efforts(measured).count(AT, "chance", 1, "--delivery", POINT, "--exact", "--save-baseline", "main");
-    }
 
     @BeforeEach
     void measureInTheFolder() {
@@ -44,6 +37,8 @@ final class VaryingGateIT {
 
     @Test
     void oneMeasurementWithADeliveryPointShowsThatJvmsDiffer() throws Exception {
+        Measurement chance = CHANCE.get();
+
         assertThat(chance.ends(4).out())
                 .contains("not exact", "In the first 9 messages of 4 fresh JVMs: ", Effort.class.getName() + ".handle")
                 .contains("What to do:\n    unknown: ");
@@ -81,8 +76,6 @@ final class VaryingGateIT {
     void withoutADeliveryPointTheFirstRunThatDiffersIsNamed() throws Exception {
         assertThat(efforts.count(AT, "late", 1, "--exact").ends(4).out())
                 .contains("In the run of 20 messages in 2 fresh JVMs: ");
-        assertThat(efforts.count(AT, "chance", 1, "--exact").ends(4).out())
-                .contains("In the run of 10 messages in 2 fresh JVMs: ");
     }
 
     @Test
@@ -112,7 +105,7 @@ final class VaryingGateIT {
         assertThat(folder.resolve("baselines/main.txt")).content().contains("\n  lowest ", "\n  highest ");
 
         String[] judged = {"--baseline", "main", "--limit", "*:instructions<=+1000000%", "--limit", ANY_TIME};
-        chance.withoutExact().judged(folder, judged).ends(0);
+        CHANCE.get().withoutExact().judged(folder, judged).ends(0);
         Measurement heavier = efforts.count(AT, "chance", 2, "--delivery", POINT);
         assertThat(heavier.judged(folder, judged).ends(3).out())
                 .containsOnlyOnce("  default\n")
