@@ -37,7 +37,8 @@ final class CountIT {
     @Test
     void countsAnObjectOf32BytesPerMessage() throws Exception {
         // which also calls itself as often as the stack of a JVM without the agent allows
-        CommandLineRun run = CommandLineProcess.start(folder, words("deep", "--at", "1,100,200", "--json", "-"))
+        CommandLineRun run = CommandLineProcess.start(
+                        folder, words("deep", "--at", "1,100,200", "--no-lines", "--json", "-"))
                 .ends(0);
         JsonNode scenario = new ObjectMapper().readTree(run.out()).at("/scenarios/0");
         assertThat(scenario.at("/name").asText()).isEqualTo(Messages.class.getName());

@@ -32,7 +32,8 @@ final class DefaultModeIT {
 
     /** The cost of the messages after the first, in all that is counted. */
     private JsonNode count(String mode, String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "100,200", "--json", "result.json"));
+        List<String> words =
+                new ArrayList<>(List.of("count", "--at", "100,200", "--no-lines", "--json", "result.json"));
         words.addAll(List.of("--java", TestedJava.home().toString()));
         words.addAll(List.of(options));
         words.addAll(List.of("--delivery", Growing.class.getName() + "#keep"));

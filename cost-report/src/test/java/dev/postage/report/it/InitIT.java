@@ -47,7 +47,8 @@ final class InitIT {
 
         assertThat(CommandLineRun.of(folder, "bench-code").ends(0).out()).contains("pass (3 limits)");
         Files.writeString(file, text.replace("\"10\", \"1\"", "\"10\", \"2\""));
-        assertThat(CommandLineRun.of(folder, "bench-code").ends(3).out()).contains("objects<=1 ");
+        assertThat(CommandLineRun.of(folder, "bench-code", "--no-lines").ends(3).out())
+                .contains("objects<=1 ");
 
         assertThat(CommandLineRun.of(folder, words).ends(2).err()).contains("--force");
         assertThat(file).content().contains("\"10\", \"2\"");

@@ -33,7 +33,8 @@ final class InputsIT {
     }
 
     private CommandLineRun count(String... options) throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", "1,12,24", "--delivery", NAME + "#handle"));
+        List<String> words =
+                new ArrayList<>(List.of("count", "--no-lines", "--at", "1,12,24", "--delivery", NAME + "#handle"));
         words.addAll(List.of(options));
         words.addAll(List.of("--", "-cp", CLASSES, NAME, "{n}"));
         return CommandLineRun.of(folder, words.toArray(String[]::new));

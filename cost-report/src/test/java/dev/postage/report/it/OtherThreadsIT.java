@@ -72,7 +72,7 @@ final class OtherThreadsIT {
 
     @Test
     void namesTheExpensiveOperationsThatItLeavesOut() throws Exception {
-        assertThat(run("count", "buffers 1000 2.1").ends(0).out())
+        assertThat(run("count --no-lines", "buffers 1000 2.1").ends(0).out())
                 .containsIgnoringWhitespaces("per message, with 4,096 bytes allocated off the heap)");
     }
 
@@ -99,8 +99,8 @@ final class OtherThreadsIT {
                     }
                 }
                 """));
-        String command =
-                "count --at 1000,2000 --delivery Pools#handle --threads pool-*-thread-1 --metric calls(Pools#work) --json - -- -Xmx300m -cp pools Pools {n}";
+        String command = "count --at 1000,2000 --varies --no-lines --delivery Pools#handle --threads pool-*-thread-1"
+                + " --metric calls(Pools#work) --json - -- -Xmx300m -cp pools Pools {n}";
 
         ReportDocument report = ReportDocument.read(
                 CommandLineRun.of(folder, command.split(" ", -1)).ends(0).out());

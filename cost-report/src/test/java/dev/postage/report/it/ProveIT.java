@@ -19,7 +19,7 @@ final class ProveIT {
             Path.of("target", "test-classes").toAbsolutePath().toString();
     private static final String PROGRAM = Growing.class.getName();
 
-    /** Checks the instrumented classes of the JDK too. They are the same in each test, so one test asks for it. */
+    /** Checks the instrumented classes of the JDK too. They are the same in each test, so only the shortest asks for it. */
     private static final List<String> VERIFIED = List.of("-Xverify:all");
 
     @TempDir
@@ -32,7 +32,7 @@ final class ProveIT {
 
     private CommandLineRun countAt(String numbers, List<String> flags, String kind, String... options)
             throws Exception {
-        List<String> words = new ArrayList<>(List.of("count", "--at", numbers, "--json", "result.json"));
+        List<String> words = new ArrayList<>(List.of("count", "--at", numbers, "--no-lines", "--json", "result.json"));
         words.addAll(List.of(options));
         words.add("--");
         words.addAll(flags);
@@ -53,7 +53,7 @@ final class ProveIT {
     @Test
     void provesAConstantCostPerMessage() throws Exception {
         CommandLineRun run = countAt(
-                        "1,10,20", VERIFIED, "even", "--prove", "--verbose", "--delivery", PROGRAM + "#even")
+                        "1,10,20", List.of(), "even", "--prove", "--verbose", "--delivery", PROGRAM + "#even")
                 .ends(0);
         assertThat(run.out())
                 .contains("What one message costs, averaged over 10 messages (unit: instructions)\n")
@@ -80,7 +80,6 @@ final class ProveIT {
                         "--verbose",
                         "--delivery",
                         point,
-                        "--no-lines",
                         "--limit",
                         "*:blocks<=1",
                         "--save-baseline",
@@ -128,7 +127,7 @@ final class ProveIT {
 
     @Test
     void fewerDeliveriesThanAskedAreRefused() throws Exception {
-        CommandLineRun run = countAt("2,10,20", List.of(), "lazy", "--prove", "--delivery", PROGRAM + "#even")
+        CommandLineRun run = countAt("2,10,20", VERIFIED, "lazy", "--prove", "--delivery", PROGRAM + "#even")
                 .ends(1);
         assertThat(run.out())
                 .contains("expected 2 deliveries but counted 1: the scenario must handle exactly as many messages as"

@@ -30,11 +30,14 @@ final class SchemaIT {
     @TempDir
     private Path folder;
 
+    /** With one job, because a scenario that varies beside another one would be measured again on its own. */
     private CommandLineRun bench(int schema, String... options) throws IOException {
         Files.writeString(folder.resolve("postage.yaml"), "schema: " + schema + "\n" + SCENARIOS);
         return CommandLineRun.of(
                 folder,
-                Stream.concat(Stream.of("bench-code", "--no-lines", "--json", "result.json"), Stream.of(options))
+                Stream.concat(
+                                Stream.of("bench-code", "--jobs=1", "--no-lines", "--json", "result.json"),
+                                Stream.of(options))
                         .toArray(String[]::new));
     }
 
