@@ -74,9 +74,13 @@ record ChildRun(
      * The same with JDK classes that are already instrumented, as in the JVMs that Postage starts. This halves the time of a
      * short run. The options {@code pin}, {@code unit}, {@code tree} and {@code clock} must have been added before.
      *
-     * @see JdkCache#option
+     * @see JdkCache
+     * @see GrowingCache
      */
     ChildRun withJdkCache() throws IOException {
+        if (!agentOptions.contains(JdkCache.PINNED)) {
+            return with(GrowingCache.option(jdk));
+        }
         JdkCache cache = JdkCache.of(jdk, allFlags(), agentOptions);
         return new ChildRun(jdk, cache.withStartupClasses(patchedFlags()), agentOptions, program, arguments, verified)
                 .with(cache.option());
@@ -85,7 +89,7 @@ record ChildRun(
     /** The startup classes come with the patch of {@code java.base}; without it the agent would retransform them all. */
     private List<String> patchedFlags() throws IOException {
         List<String> all = new ArrayList<>(flags);
-        if (agentOptions.contains("pin=on") && !all.contains(PinnedBase.flag(jdk))) {
+        if (!all.contains(PinnedBase.flag(jdk))) {
             all.add(PinnedBase.flag(jdk));
         }
         return all;

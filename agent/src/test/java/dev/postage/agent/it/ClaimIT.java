@@ -57,9 +57,8 @@ class ClaimIT {
     /** What both have said when both have ended. */
     private String errors(String way) throws Exception {
         List<String> command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
-        command.add("-Xshare:off");
-        command.add("-javaagent:" + ChildRun.AGENT + "=out=" + countsFile() + ","
-                + JdkCache.of(jdk, command, List.of()).option());
+
+        command.add("-javaagent:" + ChildRun.AGENT + "=out=" + countsFile() + "," + GrowingCache.option(jdk));
         command.addAll(List.of("-cp", ChildRun.programClassPath(), PROGRAM, way));
         ChildJvm.Ended first = ChildJvm.run(jdk, command, folder);
         assertThat(first.exitCode()).as(first.err()).isZero();

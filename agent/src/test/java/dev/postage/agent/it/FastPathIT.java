@@ -54,7 +54,8 @@ class FastPathIT {
         List<String> command = List.of(
                 "-XX:-OmitStackTraceInFastThrow",
                 "-Dpostage.test.fastPath=" + fastPath,
-                "-javaagent:%s=out=%s,methods=%s,test=@grid.GridTest$Case".formatted(ChildRun.AGENT, out, option),
+                "-javaagent:%s=out=%s,%s,methods=%s,test=@grid.GridTest$Case"
+                        .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), option),
                 "-cp",
                 folder.resolve("test-classes") + File.pathSeparator + folder.resolve("classes"),
                 "grid.GridTest");

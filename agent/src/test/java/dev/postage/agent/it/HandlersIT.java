@@ -65,8 +65,8 @@ class HandlersIT {
     /** The rows by name, without the program's class. */
     private Map<String, Row> rows(String options) throws IOException {
         Path out = folder.resolve("bus.counts");
-        String agent =
-                "-javaagent:" + ChildRun.AGENT + "=out=" + out + ",metrics=calls(" + PROGRAM + "#unit)" + options;
+        String agent = "-javaagent:%s=out=%s,%s,metrics=calls(%s#unit)%s"
+                .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), PROGRAM, options);
         List<String> command = List.of("-XX:TieredStopAtLevel=1", agent, "-cp", ChildRun.programClassPath(), PROGRAM);
         assertThat(ChildJvm.run(TestJdk.tested(), command, folder)).isEqualTo(new ChildJvm.Ended(0, "served\n", ""));
         return CountsReader.read(out).points().stream()

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A cache of instrumented JDK classes, which saves a JVM two or three seconds. Creating one takes about five.
+ * A cache of instrumented JDK classes, which saves a JVM with {@code pin=on} two seconds. Creating one takes five.
  *
  * @param jdk whose classes it holds
  * @param verified whether it is for JVMs with {@code -Xverify:all}; others show the agent no stack map frames of the
@@ -16,7 +16,7 @@ import java.util.List;
  * @param options the agent's options that affect how JDK classes are instrumented
  */
 record JdkCache(TestJdk jdk, boolean verified, List<String> options) {
-    private static final String PINNED = "pin=on";
+    static final String PINNED = "pin=on";
     private static final String CLASSES = "classes";
     private static final String STARTUP = "startup.jar";
 
@@ -24,7 +24,7 @@ record JdkCache(TestJdk jdk, boolean verified, List<String> options) {
         options = List.copyOf(options);
     }
 
-    /** The cache that fits a JVM with these flags and agent options. */
+    /** The cache that fits a JVM with these flags and agent options, which must include {@code pin=on}. */
     static JdkCache of(TestJdk jdk, List<String> flags, List<String> agentOptions) {
         List<String> options = new ArrayList<>(List.of(unit(flags, agentOptions)));
         agentOptions.stream()
@@ -49,20 +49,14 @@ record JdkCache(TestJdk jdk, boolean verified, List<String> options) {
                 .orElse(exact ? "unit=instructions" : "unit=outside-intrinsics");
     }
 
-    /**
-     * The agent option that names the cache, which is created if necessary. Without {@code pin=on} it takes the place of the
-     * program's own cache, and the agent ignores it with a note if the run has {@code delivery}, {@code inside}, {@code test}
-     * or {@code apart=off}.
-     */
+    /** The agent option that names the cache, which is created if necessary. */
     String option() throws IOException {
-        return (options.contains(PINNED) ? "jdk=" : "woven=") + files().resolve(CLASSES);
+        return "jdk=" + files().resolve(CLASSES);
     }
 
     /** Makes the {@link PinnedBase} among these flags start with instrumented classes, as in the JVMs that Postage starts. */
     List<String> withStartupClasses(List<String> flags) throws IOException {
-        if (!options.contains(PINNED)) {
-            return flags;
-        }
+
         String plain = PinnedBase.flag(jdk);
         String both = plain.replace("=java.base=", "=java.base=" + files().resolve(STARTUP) + File.pathSeparator);
         return flags.stream().map(flag -> flag.equals(plain) ? both : flag).toList();
@@ -73,9 +67,7 @@ record JdkCache(TestJdk jdk, boolean verified, List<String> options) {
         if (verified) {
             flags.add(ChildRun.VERIFY_ALL);
         }
-        if (options.contains(PINNED)) {
-            flags.add(PinnedBase.flag(jdk));
-        }
+        flags.add(PinnedBase.flag(jdk));
         String name = String.join("_", options).replace('=', '-') + (verified ? "_verified" : "");
         return SharedFiles.get(
                 jdk, name, folder -> create(flags, Files.createDirectory(folder).resolve(CLASSES)));
@@ -83,13 +75,13 @@ record JdkCache(TestJdk jdk, boolean verified, List<String> options) {
 
     private void create(List<String> flags, Path file) {
         List<String> command = new ArrayList<>(flags);
-        command.add("-javaagent:%s=out=%s,%s,woven=%s%s"
+        command.add("-javaagent:%s=out=%s,%s,woven=%s,startup=%s"
                 .formatted(
                         ChildRun.AGENT,
                         file.resolveSibling("run.counts"),
                         String.join(",", options),
                         file,
-                        options.contains(PINNED) ? ",startup=" + file.resolveSibling(STARTUP) : ""));
+                        file.resolveSibling(STARTUP)));
         command.addAll(List.of("-cp", ChildRun.AGENT.toString(), "dev.postage.agent.JdkClassPreloader"));
         ChildJvm.runTool(jdk, command, file.getParent());
     }

@@ -157,9 +157,7 @@ class PointsIT {
     }
 
     private RawCounts counts(List<String> options, String... methods) throws IOException {
-        ChildRun run = program(options, methods);
-        // without pin=on, each of these options needs a class cache of its own
-        return (options.isEmpty() || options.contains("pin=on") ? run.quick() : run.unverified()).counts(folder);
+        return program(options, methods).quick().counts(folder);
     }
 
     private static ChildRun program(List<String> options, String... methods) {

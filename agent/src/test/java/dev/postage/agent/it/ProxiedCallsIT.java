@@ -40,7 +40,7 @@ class ProxiedCallsIT {
         List<String> options = new ArrayList<>(List.of("out=" + out, "exclude=*$Excluded"));
         List.of(ORDERS, MAIL, CONNECT, AUDIT, QUOTES, SECRET, MAX, IN_OTHER_LOADER)
                 .forEach(label -> options.add("metrics=" + label));
-        options.add(JdkCache.of(TestJdk.tested(), List.of(), options).option());
+
         List<String> command = List.of(
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",

@@ -81,7 +81,8 @@ class SharedLocksIT {
     void recognisesLocksThatCollectionsHaveMoved(String collector) throws IOException {
         String program = MovingLocksProgram.class.getName();
         Path out = folder.resolve("run.counts");
-        String agent = "-javaagent:%s=out=%s,apart=on,delivery=%s#message".formatted(ChildRun.AGENT, out, program);
+        String agent = "-javaagent:%s=out=%s,%s,apart=on,delivery=%s#message"
+                .formatted(ChildRun.AGENT, out, GrowingCache.option(jdk), program);
         List<String> command =
                 List.of("-XX:+Use" + collector + "GC", "-Xmn32m", agent, "-cp", ChildRun.programClassPath(), program);
 
@@ -153,8 +154,10 @@ class SharedLocksIT {
 
     private Map<String, Long> blockedWithoutAgent(String program) throws IOException {
         Path file = folder.resolve("monitors.jfr");
-        ChildJvm.Ended ended =
-                ChildJvm.run(jdk, List.of("-cp", ChildRun.programClassPath(), program, file.toString()), folder);
+        ChildJvm.Ended ended = ChildJvm.run(
+                jdk,
+                List.of("-XX:TieredStopAtLevel=1", "-cp", ChildRun.programClassPath(), program, file.toString()),
+                folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         return RecordingFile.readAllEvents(file).stream()
                 .filter(event -> event.getStackTrace() != null)

@@ -31,9 +31,9 @@ final class ShopRun {
     }
 
     /** Everything after {@code java}. */
-    static List<String> command(Path out, String options, String... arguments) {
-        String agent =
-                "-javaagent:" + ChildRun.AGENT + "=out=" + out + ",metrics=calls(" + PROGRAM + "#work)" + options;
+    static List<String> command(Path out, String options, String... arguments) throws IOException {
+        String agent = "-javaagent:%s=out=%s,%s,metrics=calls(%s#work)%s"
+                .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), PROGRAM, options);
         List<String> command = new ArrayList<>(List.of(
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", agent, "-cp", ChildRun.programClassPath(), PROGRAM));
         command.addAll(List.of(arguments));
