@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An empty or damaged class cache only costs time. */
-@Tag("each-jdk")
 class ClassCacheIT {
     private static final String PROGRAM = "dev.postage.agent.programs.RegexProgram";
     private static final int UNITS = 2;
@@ -50,6 +49,7 @@ class ClassCacheIT {
         assertThat(woven).hasBinaryContent(damaged);
     }
 
+    @Tag("each-jdk")
     @Test
     @Tag("ci")
     void anEmptyCacheLeavesTheProgramItsIdentityHashCodes() throws IOException {
@@ -70,6 +70,7 @@ class ClassCacheIT {
     }
 
     /** Otherwise the collections would come at other points of the program, and clear other weak references. */
+    @Tag("each-jdk")
     @Test
     @Tag("ci")
     void takingClassesFromAnEarlierCacheAllocatesAsMuchAsInstrumentingThem() throws IOException {

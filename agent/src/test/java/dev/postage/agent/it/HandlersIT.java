@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Handlers get rows without any knowledge of the library that calls them. The names of lambda classes depend on the JDK. */
-@Tag("each-jdk")
 class HandlersIT {
 
     private static final String PROGRAM = BusShop.class.getName();
@@ -28,6 +27,7 @@ class HandlersIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void givesARowToEachHandlerAndToNothingElse() throws IOException {
         assertThat(rows(",own=" + PROGRAM))
@@ -46,6 +46,7 @@ class HandlersIT {
                         entry(".handlers.execute", Row.each(COUNTED, 9)));
     }
 
+    @Tag("each-jdk")
     @Tag("ci")
     @Test
     void namesALambdaThatIsADeliveryPointAfterItsSource() throws IOException {

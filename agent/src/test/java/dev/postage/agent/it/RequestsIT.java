@@ -27,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each request gets its own work, on whichever thread that runs. From JDK 21 on, the server uses virtual threads. */
-@Tag("each-jdk")
 class RequestsIT {
 
     private static final int REQUESTS = 16 * 3;
@@ -72,11 +71,13 @@ class RequestsIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void keepsConcurrentRequestsApart() throws IOException {
         assertRows(ShopRun.counts(folder, ChildRun.VERIFY_ALL, "", LOAD));
     }
 
+    @Tag("each-jdk")
     @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {",tree=on", ",requests=threads"})
@@ -114,6 +115,7 @@ class RequestsIT {
                 .containsEntry(ServiceCounts.OTHER_REQUESTS, Row.each(10, 1));
     }
 
+    @Tag("each-jdk")
     @Tag("ci")
     @Test
     void servesThousandsOfRequestsAndThreadsInASmallHeap() throws IOException {
@@ -121,6 +123,7 @@ class RequestsIT {
                 .containsOnly(entry("GET /stages", Row.each(8_000, 2)));
     }
 
+    @Tag("each-jdk")
     @Tag("ci")
     @Test
     void countsADeliveryPointThatManyThreadsAreIn() throws IOException {

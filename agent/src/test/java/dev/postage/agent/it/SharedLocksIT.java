@@ -23,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shared locks and the work under them are those that a program states, and those on which Flight Recorder sees threads block. */
-@Tag("each-jdk")
 @Tag("ci")
 class SharedLocksIT {
     private static final String PROGRAM = SharedLockProgram.class.getName();
@@ -53,6 +52,7 @@ class SharedLocksIT {
     @TempDir
     private Path folder;
 
+    @Tag("each-jdk")
     @Test
     void countsEachLongLivedLockOncePerMessageWithoutKeepingItAlive() throws IOException {
         assertStatedCosts(measured(PROGRAM, SharedLockProgram.MESSAGES).quick(), STATED);
@@ -68,6 +68,7 @@ class SharedLocksIT {
                 measured(PROGRAM, SharedLockProgram.MESSAGES).with("tree=on").with("lines=" + PROGRAM), stated);
     }
 
+    @Tag("each-jdk")
     @Test
     void countsTheSameInAUsersJvmWithWideReferences() throws IOException {
         List<String> options = List.of("delivery=" + PROGRAM + "#message", "apart=on", "metrics=locks.instructions");
@@ -76,6 +77,7 @@ class SharedLocksIT {
                 new ChildRun(jdk, List.of("-XX:-UseCompressedOops"), options, PROGRAM, List.of()).unverified(), STATED);
     }
 
+    @Tag("each-jdk")
     @ParameterizedTest
     @ValueSource(strings = {"Serial", "Parallel", "G1"})
     void recognisesLocksThatCollectionsHaveMoved(String collector) throws IOException {
@@ -92,6 +94,7 @@ class SharedLocksIT {
                         "MovingLocksProgram.TABLES[]", (MovingLocksProgram.MESSAGES - 2L) * MovingLocksProgram.LOCKS);
     }
 
+    @Tag("each-jdk")
     @Test
     void oneThreadFindsTheLocksOnWhichTwoThreadsBlock() throws IOException {
         String program = ContendedProgram.class.getName();
