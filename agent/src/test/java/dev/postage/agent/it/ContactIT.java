@@ -55,8 +55,7 @@ class ContactIT {
     @Tag("each-jdk")
     @Test
     void aProgramThatKeepsToItselfHasTheFixedDateInEveryClass() throws IOException {
-        ChildJvm.Ended ended = run(program(List.of(), true, "date own-socket own-files text read list random")
-                .withJdkCache());
+        ChildJvm.Ended ended = run(program(List.of(), true, "date own-socket own-files text read list random"));
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.out()).startsWith((FIXED_MS + " ").repeat(3) + FIXED_MS + "\nreceived 7\nresource true\n");
         assertThat(log())
@@ -79,7 +78,7 @@ class ContactIT {
     })
     void eachContactIsLoggedAndGivesEveryClassTheRealDate(String steps, String contacts) throws IOException {
         long beforeMs = System.currentTimeMillis();
-        ChildJvm.Ended ended = run(program(List.of(), true, steps + " date").withJdkCache());
+        ChildJvm.Ended ended = run(program(List.of(), true, steps + " date"));
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(log().stream()
                         .map(entry -> entry.split(" ", -1)[0])
@@ -91,7 +90,7 @@ class ContactIT {
     @Tag("each-jdk")
     @Test
     void theJvmIsHaltedBeforeTheFixedDateCanReachAPeer() throws IOException {
-        ChildJvm.Ended ended = run(program(List.of(), true, "date socket").withJdkCache());
+        ChildJvm.Ended ended = run(program(List.of(), true, "date socket"));
         assertThat(ended.exitCode()).isEqualTo(75);
         assertThat(log()).containsExactly("date ", "connect ", "halt ");
         peer.setSoTimeout(1);
@@ -101,7 +100,7 @@ class ContactIT {
     @Tag("each-jdk")
     @Test
     void theJvmIsHaltedBeforeTheFixedDateCanReachAFile() throws IOException {
-        assertThat(run(program(List.of(), true, "date nio").quick()).exitCode()).isEqualTo(75);
+        assertThat(run(program(List.of(), true, "date nio")).exitCode()).isEqualTo(75);
         assertThat(log()).containsExactly("date ", "write " + folder.resolve("output"), "halt ");
         assertThat(folder.resolve("output")).doesNotExist();
     }
@@ -109,7 +108,7 @@ class ContactIT {
     @Test
     void aJvmThatNobodyStartsAgainJumpsToTheRealDateAndSaysSo() throws IOException {
         long beforeMs = System.currentTimeMillis();
-        ChildJvm.Ended ended = run(program(List.of(), false, "date socket date").quick());
+        ChildJvm.Ended ended = run(program(List.of(), false, "date socket date"));
         assertThat(ended.exitCode()).isZero();
         assertThat(ended.err()).contains("its clock jumps from the fixed date to the real one");
         assertRealDates(ended, beforeMs);
@@ -119,10 +118,10 @@ class ContactIT {
     @Test
     void secureRandomSeedGivesEveryGeneratorAnotherSeedInEachJvm() throws IOException {
         List<String> fresh = List.of("-Djava.util.secureRandomSeed=true");
-        List<String> first = List.of(
-                run(program(fresh, true, "random").quick()).out().strip().split(" ", -1));
-        List<String> second = List.of(
-                run(program(fresh, true, "random").quick()).out().strip().split(" ", -1));
+        List<String> first =
+                List.of(run(program(fresh, true, "random")).out().strip().split(" ", -1));
+        List<String> second =
+                List.of(run(program(fresh, true, "random")).out().strip().split(" ", -1));
         assertThat(first).hasSize(4).doesNotContainAnyElementsOf(second);
         assertThat(log()).isEmpty();
     }
@@ -155,7 +154,7 @@ class ContactIT {
         if (logged) {
             options.add("contacts=" + folder.resolve("contacts"));
         }
-        return new ChildRun(jdk, flags, options, PROGRAM, List.of(steps.split(" ", -1)));
+        return new ChildRun(jdk, flags, options, PROGRAM, List.of(steps.split(" ", -1))).withJdkCache();
     }
 
     private static int freePort() throws IOException {

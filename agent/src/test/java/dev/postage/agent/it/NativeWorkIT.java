@@ -70,7 +70,7 @@ class NativeWorkIT {
     @Test
     void countsByCallPath() throws IOException {
         MetricTotals paths = new MetricTotals(
-                pinned(Mode.FIRST_COMPILER, 0).with("tree=on").quick().counts(folder));
+                pinned(Mode.FIRST_COMPILER, 0).with("tree=on").withJdkCache().counts(folder));
 
         assertThat(differences(figures(paths), figures(compiled))).isEmpty();
         assertThat(paths.byCaller(COPIED, Mark.Kind.LAST_END))
