@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +24,12 @@ class ClockIT {
 
     private static final long MILLISECOND = 1_000_000;
 
-    /** Between them, these ways load the JDK's classes that any of the others loads, so only their runs verify them. */
-    private static final List<String> VERIFIED = List.of("queue", "condition", "date", "poll-select");
+    /** These ways take turns in one JVM. Those that load classes come last, because that makes the clock lag. */
+    private static final List<String> TIMEOUTS =
+            List.of("sleep", "units", "monitor", "park", "interface", "queue", "select");
+
+    /** The times of each way that has run. */
+    private static final Map<String, Times> TIMES = new HashMap<>();
 
     private final TestJdk jdk = TestJdk.tested();
 
@@ -87,7 +94,7 @@ class ClockIT {
 
     @Test
     void aDeadlineForAnotherThreadDoesNotLag() throws IOException {
-        assertThat(printedBy("dev.postage.agent.traces.kafka.clients.producer.DeadlineProgram", List.of(), false))
+        assertThat(printedBy("dev.postage.agent.traces.kafka.clients.producer.DeadlineProgram", List.of()))
                 .containsExactly("deadline behind: false", "own date behind: true");
     }
 
@@ -97,24 +104,31 @@ class ClockIT {
      */
     private record Times(long seen, long elsewhere) {}
 
-    /** Those of the second delivery: the first loads classes. */
+    /** Those of its second delivery: the first loads classes. */
     private Times times(String way) throws IOException {
-        String[] words = printed("1", way, way).get(1).split(" ", -1);
-        return new Times(Long.parseLong(words[1]), Long.parseLong(words[2]));
+        if (!TIMES.containsKey(way)) {
+            List<String> arguments = new ArrayList<>(List.of("1"));
+            (TIMEOUTS.contains(way) ? TIMEOUTS : List.of(way)).forEach(each -> arguments.addAll(List.of(each, each)));
+            for (String line : printedBy(PROGRAM, arguments)) {
+                String[] words = line.split(" ", -1);
+                TIMES.put(words[0], new Times(Long.parseLong(words[1]), Long.parseLong(words[2])));
+            }
+        }
+        return TIMES.get(way);
     }
 
     private List<String> printed(String... arguments) throws IOException {
-        return printedBy(PROGRAM, List.of(arguments), VERIFIED.contains(arguments[1]));
+        return printedBy(PROGRAM, List.of(arguments));
     }
 
-    private List<String> printedBy(String program, List<String> arguments, boolean verified) throws IOException {
+    private List<String> printedBy(String program, List<String> arguments) throws IOException {
         ChildRun run = new ChildRun(
                 jdk,
                 Mode.FIRST_COMPILER.flags(jdk.feature()),
                 List.of("delivery=" + program + "#deliver", "pin=on", "clock=work"),
                 program,
                 arguments);
-        List<String> command = (verified ? run.withJdkCache() : run.quick()).command(folder.resolve("run.counts"));
+        List<String> command = run.withJdkCache().command(folder.resolve("run.counts"));
         ChildJvm.Ended ended = ChildJvm.run(jdk, command, folder);
         assertThat(ended.exitCode()).as(ended.err()).isZero();
         assertThat(ended.err()).isEmpty();
