@@ -82,6 +82,10 @@ class EqualsOracleIT {
     private void assertEqual(Mode mode, Subject subject) throws IOException {
         // the JDK's classes are already instrumented; a program's first run instruments the rest for all later runs
         Path cache = folder.resolve(subject.program() + ".cache");
+        if (mode == Mode.INTERPRETER && !Files.exists(cache)) {
+            // the interpreter would take ten times as long to instrument them
+            run(Mode.FIRST_COMPILER, subject, 2 * subject.units(), cache);
+        }
         AgentWindow twice = run(mode, subject, 2 * subject.units(), cache);
         assertThat(cache).isNotEmptyFile();
         // with a mark after unit n the window begins there, so that of a run of n units would be empty
