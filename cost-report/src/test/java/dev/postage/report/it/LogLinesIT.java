@@ -3,10 +3,10 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.InclusiveCost;
-import dev.postage.report.launch.AgentJar;
 import dev.postage.report.measure.suite.SuiteReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,7 @@ final class LogLinesIT {
                 void printed() { System.out.println(this); }
                 void handler() { AUDIT.info("sold"); }
                 void ownFacade() { app.logging.Log.info(this); }
-                void run() {
+                @org.junit.jupiter.api.Test void run() {
                     supplier(); methodReference(); parameter(); inARecord(); printed(); handler(); ownFacade();
                 }
                 public static void main(String[] args) {
@@ -56,11 +56,8 @@ final class LogLinesIT {
 
     @BeforeAll
     static void count(@TempDir Path folder) throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.write("Shop.java", SHOP);
-        shop.write("Log.java", FACADE);
-        shop.sh("javac -d target/classes *.java && java -XX:TieredStopAtLevel=1 '-javaagent:" + AgentJar.find()
-                + "=out=../shop.counts,test=app.Shop#run,methods=on' -cp target/classes app.Shop");
+        SuiteJvm.compile(folder.resolve("target/classes"), Map.of("Shop", SHOP, "Log", FACADE));
+        SuiteJvm.run(folder, "shop", "methods=on", List.of("-cp", "target/classes", "app.Shop"));
         costs = SuiteReader.read(folder, List.of("shop.counts"))
                 .tests()
                 .get(0)

@@ -28,16 +28,20 @@ final class ReadIT {
     /** What a JVM has left that ran the tests once. */
     private static Path once;
 
-    /** The agent option for a class cache, which spares the second JVM the instrumenting and C2's work on the instrumenter. */
-    private static String classCache;
+    /** As in the builds that Postage starts, C2 is on but leaves lukewarm code alone. */
+    private static final List<String> LATE_C2 = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:Tier4InvocationThreshold=500000",
+            "-XX:Tier4MinInvocationThreshold=60000",
+            "-XX:Tier4CompileThreshold=1500000",
+            "-XX:Tier4BackEdgeThreshold=4000000");
 
     @TempDir
     private Path folder;
 
     @BeforeAll
     static void runTestsOnce(@TempDir Path shared) throws Exception {
-        classCache = ",woven=" + shared.resolve("classes");
-        once = runTests(shared, List.of(), classCache, "once");
+        once = runTests(shared, LATE_C2, "", "once");
     }
 
     /** Run by the launcher in another JVM. */
@@ -82,7 +86,8 @@ final class ReadIT {
         List<String> words = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         words.addAll(flags);
-        words.add("-javaagent:" + AgentJar.find() + "=out=" + made.resolve("counts/{pid}.counts") + options);
+        words.add("-javaagent:" + AgentJar.find() + "=out=" + made.resolve("counts/{pid}.counts") + ","
+                + SuiteJvm.classCache() + options);
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), Launch.class.getName()));
         words.addAll(List.of(times));
         Process process = new ProcessBuilder(words)
@@ -141,7 +146,7 @@ final class ReadIT {
         CommandLineRun first = read(0, "--baseline", "main", "--save-baseline", "main", "--limit", "*:blocks<=+0%");
         assertThat(first.err()).contains("growth was NOT CHECKED", "Saved baselines/main.tests");
         assertThat(first.out()).endsWith(": 2 cannot tell (not checked) (exit code 0)\n");
-        add(runTests(folder, List.of(), classCache, "once", "again"));
+        add(runTests(folder, LATE_C2, "", "once", "again"));
 
         assertThat(json(read(0, "--json", "-", "--baseline", "main"))
                         .at("/points/0/first/runs")

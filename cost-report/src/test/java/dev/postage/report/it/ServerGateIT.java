@@ -3,13 +3,11 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.postage.report.launch.AgentJar;
-import dev.postage.report.sample.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,27 +29,8 @@ final class ServerGateIT {
 
     private static void run(String name, UnaryOperator<String> edit) throws Exception {
         String source = Files.readString(Path.of("src/test/resources/suite/program/Kiosk.java.txt"));
-        Sources.compile(folder.resolve(name), "", Map.of("Kiosk", edit.apply(source)));
-        Path log = folder.resolve(name + ".txt");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-javaagent:" + AgentJar.find() + "=out=" + name
-                                + ".counts,woven=cache,tree=on,test=Customer#buys",
-                        "-cp",
-                        name,
-                        "Kiosk")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
-            assertThat(process.exitValue()).as(Files.readString(log)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
+        SuiteJvm.compile(folder.resolve(name), Map.of("Kiosk", edit.apply(source)));
+        SuiteJvm.run(folder, name, "tree=on", List.of("-cp", name, "Kiosk"));
     }
 
     @Test

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
-import dev.postage.report.launch.AgentJar;
-import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.suite.SuiteReader;
 import java.io.File;
 import java.io.IOException;
@@ -107,7 +105,7 @@ final class UnknownRouterIT {
     private static final String TEST = """
             package shop;
             public class ShopTest {
-                static void browses(int port) throws Exception {
+                @org.junit.jupiter.api.Test static void browses(int port) throws Exception {
                     for (String path : "%s".split(","))
                         for (int i = 0; i < 20; i++)
                             new java.net.URL("http://127.0.0.1:" + port + "/" + path).openStream().close();
@@ -164,10 +162,9 @@ final class UnknownRouterIT {
     }
 
     @Test
-    void judgesEachHandlerInATestSuiteUnlessItsBaselineIsOlder()
-            throws IOException, InterruptedException, LaunchException {
+    void judgesEachHandlerInATestSuiteUnlessItsBaselineIsOlder() throws Exception {
         compile("ShopTest.java", TEST, "test-classes");
-        assertThat(runTests("old", ",rows=2").tests()).noneMatch(TestCost::isHandler);
+        assertThat(runTests("old", "rows=2").tests()).noneMatch(TestCost::isHandler);
         CommandLineRun.of(folder, "read", "old.counts", "--save-baseline", "old")
                 .ends(0);
         SuiteCost suite = runTests("main", "");
@@ -195,8 +192,7 @@ final class UnknownRouterIT {
     }
 
     @Test
-    void splitsAListenerThatPassesItsMessagesToOverloadedSubscribers()
-            throws IOException, InterruptedException, LaunchException {
+    void splitsAListenerThatPassesItsMessagesToOverloadedSubscribers() throws Exception {
         compile("ShopTest.java", """
                 package shop;
                 import web.Web;
@@ -210,7 +206,7 @@ final class UnknownRouterIT {
                 }
                 """, "classes");
 
-        assertThat(runTests("main", ",delivery=shop.ShopTest#receive").tests())
+        assertThat(runTests("main", "delivery=shop.ShopTest#receive").tests())
                 .extracting(row -> row.names().get(0).replace("shop.ShopTest.", "") + ": "
                         + row.allRuns().runs())
                 .containsExactlyInAnyOrder("receive: 5", "receive > on[String]: 2", "receive > on[Integer]: 3");
@@ -220,26 +216,16 @@ final class UnknownRouterIT {
         compile("Shop.java", PROGRAM.formatted("make(400);", ".get(\"/new\", path -> {})"), "classes");
     }
 
-    private SuiteCost runTests(String name, String options) throws IOException, InterruptedException, LaunchException {
-        Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-javaagent:" + AgentJar.find() + "=test=shop.ShopTest#browses,out=" + name + ".counts"
-                                + options,
-                        "-cp",
-                        CLASS_PATH + File.pathSeparator + "test-classes",
-                        "shop.ShopTest")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("tests.log").toFile())
-                .start();
-        assertThat(jvm.waitFor()).isZero();
+    private SuiteCost runTests(String name, String options) throws Exception {
+        String classPath = CLASS_PATH + File.pathSeparator + "test-classes";
+        SuiteJvm.run(folder, name, options, List.of("-cp", classPath, "shop.ShopTest"));
         return SuiteReader.read(folder, List.of(name + ".counts"));
     }
 
     private void compile(String name, String source, String output) throws IOException {
         Path file = Files.writeString(folder.resolve(name), source);
-        String classPath = folder + "/library" + File.pathSeparator + folder + "/classes";
+        String classPath = String.join(
+                File.pathSeparator, folder + "/library", folder + "/classes", System.getProperty("java.class.path"));
         tool("javac", "-g", "-proc:none", "-cp", classPath, "-d", folder + "/" + output, file.toString());
     }
 
