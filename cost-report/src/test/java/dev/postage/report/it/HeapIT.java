@@ -31,6 +31,7 @@ final class HeapIT {
                         folder,
                         "count",
                         "--varies",
+                        "--no-lines",
                         "--show-output",
                         "--at",
                         "1,2",
@@ -68,6 +69,7 @@ final class HeapIT {
                         console -> console.execute(
                                 "count",
                                 baseline,
+                                "--no-lines",
                                 "--show-output",
                                 "--at=1,2",
                                 "--",

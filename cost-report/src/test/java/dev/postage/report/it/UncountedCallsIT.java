@@ -38,6 +38,7 @@ final class UncountedCallsIT {
                 folder,
                 "count",
                 "--varies",
+                "--no-lines",
                 "--at",
                 "10,20",
                 "--json",

@@ -43,7 +43,7 @@ final class UncountedScenarioIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"--delivery=App#handle --save-baseline=a", "--save-baseline=b"})
+    @CsvSource({"--delivery=App#handle --save-baseline=a", "--save-baseline=b --no-lines"})
     void aTableThatIsBuiltOnceLeavesTheSteadyCostComplete(String options) throws Exception {
         CommandLineRun run = count(options, "once").ends(0);
 
@@ -54,14 +54,16 @@ final class UncountedScenarioIT {
     @ParameterizedTest
     @CsvSource({"--delivery=App#handle --baseline=none, always, Tables#large", "--baseline=none, loop, Tables#loop"})
     void codeThatRunsForEachMessagePreventsAVerdict(String options, String use, String method) throws Exception {
-        assertThat(count(options, use).ends(4).out())
+        assertThat(count(options + " --no-lines", use).ends(4).out())
                 .contains(method, "--exclude", "No baseline")
                 .doesNotContain("is complete");
     }
 
     @Test
     void showsAnExclusionAsItWasTyped() throws Exception {
-        assertThat(count("--delivery=App#handle --exclude=Tab*", "once").ends(0).out())
+        assertThat(count("--delivery=App#handle --exclude=Tab* --no-lines", "once")
+                        .ends(0)
+                        .out())
                 .contains("excluded by option Tab*)");
     }
 
