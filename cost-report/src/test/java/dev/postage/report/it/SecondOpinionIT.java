@@ -27,7 +27,7 @@ final class SecondOpinionIT {
         String out = CommandLineRun.of(folder, words).ends(3).out();
 
         assertThat(out)
-                .contains("Summing.handle(Summing.java:21) allocates long[]: 80 bytes, 1 object, 3 instructions\n")
+                .contains("Summing.handle(Summing.java:28) allocates long[]: 80 bytes, 1 object, 3 instructions\n")
                 .containsPattern("allocates fewer bytes than were counted: .* instead of 112\\.")
                 .contains("That is no more than the limit on bytes allows.", "processor time, measured");
         ReportDocument report = ReportDocument.read(Files.readString(folder.resolve("result.json")));
