@@ -21,6 +21,11 @@ final class DeployedServiceIT {
             Executor pool = Executors.newFixedThreadPool(200); \
             server.setExecutor(task -> pool.execute(() -> { buffer.get(); task.run(); }));""";
 
+    /** Keeps a large array for every tenth order, up to a number of orders. */
+    private static final String BUFFERS =
+            "var all = System.getProperties(); int i = (Integer) all.merge(0, 1, (a, b) -> (Integer) a + 1);"
+                    + " if (i %% 10 == 0 && i <= %d) all.put(i, new char[20_000]);";
+
     private static final String TABLE =
             "class Table { static int[] large() { return new int[] {" + "999,".repeat(7_500) + "}; } }";
 
@@ -37,10 +42,15 @@ final class DeployedServiceIT {
     }
 
     @Test
-    void aPoolThatFillsUpIsNoLeak() throws Exception {
-        service.write("", POOL);
+    void poolsThatFillUpAreNoLeakAndUncountedStartupCodeOnlyGetsAWarning() throws Exception {
+        // the buffers stop growing a round after the threads
+        service.write(BUFFERS.formatted(120), POOL + TABLE + " Table.large();");
 
-        assertThat(count(30, "--limit", NO_LEAK).ends(0).out()).contains("4 pass (no limits: 3)");
+        CommandLineRun run = count(30, "--limit", NO_LEAK, "--save-baseline", "main", "--no-lines")
+                .ends(0);
+
+        assertThat(run.out()).contains("4 pass (no limits: 3)");
+        assertThat(run.err()).contains("Table.large could not be counted", "Saved baseline");
     }
 
     @Test
@@ -53,30 +63,10 @@ final class DeployedServiceIT {
     }
 
     @Test
-    void aPoolOfBuffersIsNoLeakIfItStopsGrowing() throws Exception {
-        String buffers =
-                "var all = System.getProperties(); int i = (Integer) all.merge(0, 1, (a, b) -> (Integer) a + 1);"
-                        + " if (i %% 10 == 0 && i <= %d) all.put(i, new char[20_000]);";
-        service.write(buffers.formatted(120));
-        count(30, "--limit", NO_LEAK).ends(0);
+    void buffersAndThreadsThatNeverStopGrowingStillFail() throws Exception {
+        service.write(BUFFERS.formatted(Integer.MAX_VALUE) + " new Thread(ORDERED::acquireUninterruptibly).start();");
 
-        service.write(buffers.formatted(Integer.MAX_VALUE));
-        assertThat(count(200, "--limit", NO_LEAK, "--no-lines").ends(3).out()).contains("char[]");
-    }
-
-    @Test
-    void aLeakOfThreadsStillFails() throws Exception {
-        service.write("new Thread(ORDERED::acquireUninterruptibly).start();");
-
-        assertThat(count(200, "--limit", NO_LEAK, "--no-lines").ends(3).out()).contains("java.lang.Thread");
-    }
-
-    @Test
-    void codeThatOnlyTheStartupRunsUncountedGetsAWarning() throws Exception {
-        service.write("", TABLE + " Table.large();");
-
-        assertThat(count(30, "--save-baseline", "main", "--no-lines").ends(0).err())
-                .contains("Table.large could not be counted", "Saved baseline");
+        assertThat(count(200, "--limit", NO_LEAK, "--no-lines").ends(3).out()).contains("char[]", "java.lang.Thread");
     }
 
     @Test
