@@ -25,6 +25,8 @@ final class ServiceIT {
 
     private static final String WASTE = "for (int i = 0; i < 100; i++) new Order(i);";
 
+    private static final SharedBaseline UNCHANGED = new SharedBaseline();
+
     @TempDir
     private Path folder;
 
@@ -37,17 +39,9 @@ final class ServiceIT {
     }
 
     @Test
-    void namesTheLineOfALeakAndAnEndpointThatVanished() throws Exception {
-        run(
-                        "count",
-                        BookService.LOAD,
-                        "--ready",
-                        "http://127.0.0.1:{port}/health",
-                        "--metric",
-                        "calls(shop.Books#price)",
-                        "--save-baseline",
-                        "main")
-                .ends(0);
+    void chargesEachEndpointWithTheWorkThatItHandsOver() throws Exception {
+        useBaseline();
+
         Map<String, Long> calls = new TreeMap<>();
         saved().forEach((name, entry) ->
                 calls.put(name, entry.figures().steady().extra("calls(shop.Books#price)")));
@@ -63,8 +57,13 @@ final class ServiceIT {
                         300L));
         assertThat(saved().get("books POST /books").figures().cold().extra("calls(shop.Books#price)"))
                 .isEqualTo(1);
+    }
 
+    @Test
+    void namesTheLineOfALeak() throws Exception {
+        useBaseline();
         service.write("KEPT.add(order);");
+
         String leak =
                 run("count", BookService.LOAD, "--baseline", "main").ends(3).out();
         assertThat(leak)
@@ -74,12 +73,22 @@ final class ServiceIT {
                         "Books$Order",
                         BookService.EXTRA_LINE,
                         "3 pass, 1 fail");
+    }
+
+    @Test
+    void namesAnEndpointThatVanished() throws Exception {
+        useBaseline();
 
         String broken = run("count", curl("{books,broken}"), "--baseline", "main", "--no-lines")
                 .ends(1)
                 .out();
         assertThat(broken)
                 .contains("books POST /orders", "handled no request successfully", "books POST /broken (failed)");
+    }
+
+    @Test
+    void dropsAVanishedEndpointFromARenewedBaseline() throws Exception {
+        useBaseline();
 
         run("count", curl("books"), "--renew-baseline", "main", "--no-lines").ends(0);
         assertThat(saved()).containsOnlyKeys("books", "books (background)", "books POST /books");
@@ -175,6 +184,13 @@ final class ServiceIT {
 
         assertThat(command.ends(128 + 15).err()).contains("stopped before it had found all source lines");
         assertThat(folder.resolve("out.json")).content().contains("books POST /orders");
+    }
+
+    private void useBaseline() throws IOException {
+        String ready = "--ready=http://127.0.0.1:{port}/health";
+        String metric = "--metric=calls(shop.Books#price)";
+        UNCHANGED.provideIn(
+                folder, () -> run("count", BookService.LOAD, ready, metric, "--save-baseline=main", "--no-lines"));
     }
 
     private SortedMap<String, Recorded> saved() throws IOException {
