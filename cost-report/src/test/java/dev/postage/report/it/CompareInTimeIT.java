@@ -45,7 +45,7 @@ final class CompareInTimeIT {
         assertThat(run.err()).containsSubsequence("after the tests: 1 test", "11 objects instead of 10");
         assertThat(builds()).hasSize(2);
 
-        CommandLineRun all = shop.compare(folder.resolve("cache").toString(), ".", "--all-benchmarks");
+        CommandLineRun all = shop.compareIn(".", "--all-benchmarks");
 
         assertThat(all.ends(3).out()).contains("12 scenarios: 6 pass, 6 fail").doesNotContain("not checked");
         assertThat(builds()).hasSize(3);
@@ -63,7 +63,7 @@ final class CompareInTimeIT {
         CommandLineProcess postage = CommandLineProcess.start(
                 folder.resolve("shop"),
                 List.of(),
-                Map.of("POSTAGE_PROGRESS", "on"),
+                Map.of("POSTAGE_PROGRESS", "on", "POSTAGE_CACHE", shop.warmCache()),
                 "compare",
                 "main",
                 "--json",
@@ -94,7 +94,7 @@ final class CompareInTimeIT {
         ShopProject shop = mavenShop("@Benchmark public void sells() { core.Till.add(); }");
         shop.till("core", ShopProject.MANY);
 
-        CommandLineRun run = shop.compare("off", ".", "--json", json().toString());
+        CommandLineRun run = shop.compareIn(".", "--json", json().toString());
 
         assertThat(run.ends(3).out()).contains("shop.Bench#sells", "1,000,000 objects instead of 10");
         Measured sells =
@@ -107,6 +107,7 @@ final class CompareInTimeIT {
     void restoresTheJarsOfAGradleBuild() throws Exception {
         ShopProject shop = new ShopProject(folder);
         shop.write("gradlew", logging("gradle"));
+        shop.write("gradle.properties", "org.gradle.jvmargs=" + ShopProject.BUILD_JVM);
         shop.write("settings.gradle", "include 'core', 'bench'");
         shop.write("build.gradle", """
                 subprojects { apply plugin: 'java'; repositories { mavenLocal(); mavenCentral() } }
@@ -120,17 +121,17 @@ final class CompareInTimeIT {
                 }
                 """.formatted(JmhProject.NEWEST));
         commit(shop, "bench/src/jmh", "@Benchmark public void sells() { core.Till.add(); }");
-        String cache = folder.resolve("cache").toString();
-        shop.compare(cache, ".").ends(0);
+        shop.compareIn(".").ends(0);
         shop.till("core", 11);
 
-        assertThat(shop.compare(cache, ".").ends(3).out()).contains("11 objects instead of 10", "Till.java:4");
+        assertThat(shop.compareIn(".").ends(3).out()).contains("11 objects instead of 10", "Till.java:4");
         assertThat(builds()).hasSize(2);
     }
 
     private ShopProject mavenShop(String benchmarks) throws Exception {
         ShopProject shop = new ShopProject(folder);
         shop.write("mvnw", logging("mvn"));
+        shop.write(".mvn/jvm.config", ShopProject.BUILD_JVM);
         String dependency =
                 "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
         shop.write("pom.xml", """

@@ -27,8 +27,8 @@ final class CompareSecretsIT {
             }
             """;
     private static final String SCRIPT = """
-            ALERTS=https://chat.example.invalid/w3Jd8nQ5xT1b LICENCE='correct horse battery' POSTAGE_CACHE=../cache \\
-                GITHUB_STEP_SUMMARY=../summary '%s/bin/java' -cp '%s' dev.postage.report.cli.Main compare main \\
+            ALERTS=https://chat.example.invalid/w3Jd8nQ5xT1b LICENCE='correct horse battery' POSTAGE_CACHE='%s' \\
+                GITHUB_STEP_SUMMARY=../summary '%s/bin/java' %s -cp '%s' dev.postage.report.cli.Main compare main \\
                 --json ../json --markdown ../markdown --output ../page.html || true
             """;
 
@@ -45,7 +45,11 @@ final class CompareSecretsIT {
 
         String output = GitShell.run(
                 folder.resolve("shop"),
-                SCRIPT.formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
+                SCRIPT.formatted(
+                        shop.warmCache(),
+                        System.getProperty("java.home"),
+                        String.join(" ", CommandLineProcess.FLAGS),
+                        System.getProperty("java.class.path")));
 
         assertThat(folder.resolve("json"))
                 .as(output)

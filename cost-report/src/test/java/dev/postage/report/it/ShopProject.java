@@ -16,6 +16,11 @@ import java.util.stream.Stream;
 record ShopProject(Path folder) {
     static final int FEW = 10;
     static final int MANY = 1_000_000;
+
+    /** A build tool runs for seconds, and spends much of that time loading its own classes. */
+    static final String BUILD_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m"
+            + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
     private static final String COMMIT = "git -c user.name=Ann -c user.email=ann@acme.example commit -qm";
 
     private static final String POM = """
@@ -60,14 +65,13 @@ record ShopProject(Path folder) {
      * Gradle's script.
      */
     void build(boolean maven, String settings) throws IOException {
-        String options = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m";
         if (maven) {
             write("pom.xml", POM.formatted(settings));
-            write(".mvn/jvm.config", options);
+            write(".mvn/jvm.config", BUILD_JVM);
         } else {
             write("settings.gradle", "");
             write("build.gradle", GRADLE + settings);
-            write("gradle.properties", "org.gradle.jvmargs=" + options);
+            write("gradle.properties", "org.gradle.jvmargs=" + BUILD_JVM);
         }
     }
 
@@ -173,13 +177,22 @@ record ShopProject(Path folder) {
         return folder.resolve("cache").toString();
     }
 
+    /** The same with the classes of earlier tests in it, for a command in a process of its own. */
+    String warmCache() throws IOException {
+        classesIn(cache()).seed();
+        return cache();
+    }
+
+    private SharedClassCache classesIn(String cache) throws IOException {
+        return new SharedClassCache(cache, folder.toRealPath().resolve("shop"));
+    }
+
     private CommandLineRun run(String cache, String place, String... command) throws IOException {
         Map<String, String> variables = new HashMap<>(System.getenv());
         variables.put("POSTAGE_CACHE", cache);
         variables.remove("GITHUB_STEP_SUMMARY");
         TestConsole console = new TestConsole(folder.resolve("shop").resolve(place), variables);
-        SharedClassCache classes =
-                new SharedClassCache(cache, folder.toRealPath().resolve("shop"));
+        SharedClassCache classes = classesIn(cache);
         classes.seed();
         int exitCode = CommandLineRun.of(folder, Map.of(), unused -> console.execute(command))
                 .exitCode();
