@@ -5,124 +5,176 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.cli.session.Progress;
 import dev.postage.report.compare.builds.Build;
 import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.builds.TestSelection;
+import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A narrower run of a real build is a subset of the build's own run. These builds need no agent. */
 @Tag("ci")
 final class CompareSelectionIT {
-    private ShopProject shop;
-    private Path folder;
+    private static final TestSelection TILL_TEST_WITHOUT_CLOSES = TestSelection.ordinary(
+                    List.of(), List.of("shop.TillTest"), Optional.empty())
+            .without(List.of("shop.TillTest#closes"));
+    private static final String DEPENDENCY =
+            "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
+    private static final String SUITE = """
+            <suite name="shop"><test name="till"><classes>
+              <class name="shop.TillTest"><methods><exclude name="empties"/></methods></class>
+            </classes></test></suite>""";
+    private static final String TESTS = """
+            package shop;
+            import %s;
+            public class %s {
+                @Test public void adds() {}
+                @Test public void closes() {}
+                @Test%s public void empties() {}
+            }""";
 
-    @BeforeEach
-    void writeProject(@TempDir Path scratch) throws IOException {
-        folder = scratch.toRealPath();
-        shop = new ShopProject(folder.resolve("checkout"));
-        writeTests("org.junit.Test", "");
-        shop.write("never.txt", "shop.TillTest#empties");
-        shop.write("only.txt", "shop.*Test#adds+closes");
+    /** The modules of one Maven build, each with its own version and configuration of Surefire. */
+    private enum Selection {
+        EXCLUDES_FILE("3.5.4", "<excludesFile>never.txt</excludesFile>", "adds"),
+        NEWER_EXCLUDES_FILE("3.6.0", "<excludesFile>never.txt</excludesFile>", "adds"),
+        INCLUDES_FILE("3.5.4", "<includesFile>only.txt</includesFile>", "adds"),
+        METHODS("2.22.2", "<test>*Test#adds+closes</test>", "adds"),
+        REGEX("2.22.2", "<excludes><exclude>%regex[.*Till.*]</exclude></excludes>", ""),
+        OLD_SUREFIRE("2.12.4", "", "adds closes empties"),
+        NONE("3.5.4", "", "adds empties"),
+        TEST_NG_SUITE("3.5.4", "<suiteXmlFiles><file>suite.xml</file></suiteXmlFiles>", "adds closes"),
+        TEST_NG_GROUPS("3.5.4", "<excludedGroups>never</excludedGroups>", "adds closes");
+
+        final String version;
+        final String settings;
+        final String expected;
+
+        Selection(String version, String settings, String expected) {
+            this.version = version;
+            this.settings = settings;
+            this.expected = expected;
+        }
     }
+
+    /** @param facts what the build has told Postage */
+    private record Run(List<Outcome> outcomes, String facts) {}
+
+    @TempDir
+    static Path reactor;
+
+    private static Optional<Run> mavenRun = Optional.empty();
 
     @ParameterizedTest
-    @CsvSource({
-        "3.5.4, <excludesFile>never.txt</excludesFile>, adds",
-        "3.6.0, <excludesFile>never.txt</excludesFile>, adds",
-        "3.5.4, <includesFile>only.txt</includesFile>, adds",
-        "2.22.2, <test>*Test#adds+closes</test>, adds",
-        "2.22.2, <excludes><exclude>%regex[.*Till.*]</exclude></excludes>, ''",
-        "2.12.4, '', adds closes empties"
-    })
-    void keepsSurefiresOwnSelection(String version, String settings, String expected) throws Exception {
-        shop.build(/* maven= */ true, settings);
-        editPom("3.5.4", version);
-
-        assertThat(narrowRun()).isEqualTo(expected);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"<suiteXmlFiles><file>suite.xml</file></suiteXmlFiles>", "<excludedGroups>never</excludedGroups>"
-            })
-    void keepsTheSuiteFileAndTheGroupsOfTestNg(String settings) throws Exception {
-        shop.build(/* maven= */ true, settings);
-        editPom(
-                "junit</groupId><artifactId>junit</artifactId><version>4.13.2",
-                "org.testng</groupId><artifactId>testng</artifactId><version>7.10.2");
-        writeTests("org.testng.annotations.Test", "(groups = \"never\")");
-        shop.write("suite.xml", """
-    <suite name="shop"><test name="till"><classes>
-      <class name="shop.TillTest"><methods><exclude name="empties"/></methods></class>
-    </classes></test></suite>""");
-
-        assertThat(narrowRun()).isEqualTo("adds closes");
-    }
-
-    @Test
-    void keepsGradlesOwnFilter() throws Exception {
-        shop.build(/* maven= */ false, "test.filter.excludeTestsMatching '*.empties'");
-
-        assertThat(narrowRun()).isEqualTo("adds");
-        assertThat(facts()).contains("running\t:compileJava\n", "running\tTillTest\n");
+    @EnumSource
+    void keepsSurefiresOwnSelection(Selection module) throws Exception {
+        assertThat(quietMaven().outcomes().stream()
+                        .filter(test -> test.module().endsWith(module.name()))
+                        .map(Outcome::name)
+                        .sorted()
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(module.expected);
     }
 
     @Test
     void aQuietMavenReportsWhatItRuns() throws Exception {
-        shop.build(/* maven= */ true, "");
-
-        assertThat(narrowRun("-q")).isEqualTo("adds empties");
-        assertThat(facts()).contains("running\tmaven-compiler-plugin:compile\n", "running\tTillTest\n");
+        assertThat(quietMaven().facts())
+                .contains("NONE\trunning\tmaven-compiler-plugin:compile\n", "NONE\trunning\tTillTest\n");
     }
 
-    private void writeTests(String annotation, String ofLastTest) throws IOException {
+    @Test
+    void keepsGradlesOwnFilter(@TempDir Path folder) throws Exception {
+        ShopProject shop = gradleShop(folder, "test.filter.excludeTestsMatching '*.empties'", "OtherTest");
+
+        Run run = run(shop, TILL_TEST_WITHOUT_CLOSES, build -> {});
+
+        assertThat(run.outcomes()).extracting(Outcome::name).containsExactly("adds");
+        assertThat(run.facts()).contains("running\t:compileJava\n", "running\tTillTest\n");
+    }
+
+    /** By their names, {@code CartTest} is in the second of two shards, and the other classes are in the first. */
+    @ParameterizedTest
+    @CsvSource({"1, shop.TillTest", "2, shop.BasketTest"})
+    void gradleShardsFollowARenamedClass(int shard, String expected, @TempDir Path folder) throws Exception {
+        Run run = run(
+                gradleShop(folder, "", "BasketTest"),
+                TestSelection.ordinary(List.of(), List.of(), Optional.empty()),
+                build -> build.limitTo(new Shard(shard, 2), Map.of("BasketTest", "CartTest")));
+
+        assertThat(run.outcomes()).extracting(Outcome::className).containsExactly(expected, expected, expected);
+    }
+
+    private static Run quietMaven() throws Exception {
+        if (mavenRun.isEmpty()) {
+            ShopProject shop = shopIn(reactor);
+            StringBuilder modules = new StringBuilder();
+            for (Selection module : Selection.values()) {
+                writeModule(shop, module);
+                modules.append("<module>").append(module).append("</module>");
+            }
+            shop.write(
+                    "pom.xml",
+                    MavenShop.PARENT
+                            .replaceFirst("<module>.*</module>", modules.toString())
+                            .replaceFirst("(?s)<dependencies>.*</dependencies>", ""));
+            shop.write(".mvn/jvm.config", ShopProject.BUILD_JVM);
+            mavenRun = Optional.of(run(shop, TILL_TEST_WITHOUT_CLOSES, build -> {}, "-q"));
+        }
+        return mavenRun.orElseThrow();
+    }
+
+    private static void writeModule(ShopProject shop, Selection module) throws IOException {
+        boolean testNg = module.name().startsWith("TEST_NG");
+        String surefire = MavenShop.surefire(module.version, module.settings);
+        String framework = testNg
+                ? DEPENDENCY.formatted("org.testng", "testng", "7.10.2")
+                : DEPENDENCY.formatted("junit", "junit", "4.13.2");
+        shop.write(module + "/pom.xml", MavenShop.MODULE.formatted(module, framework, surefire));
+        shop.write(module + "/never.txt", "shop.TillTest#empties");
+        shop.write(module + "/only.txt", "shop.*Test#adds+closes");
+        shop.write(module + "/suite.xml", SUITE);
         for (String name : List.of("TillTest", "OtherTest")) {
-            shop.write("src/test/java/shop/" + name + ".java", """
-    package shop;
-    import %s;
-    public class %s {
-        @Test public void adds() {}
-        @Test public void closes() {}
-        @Test%s public void empties() {}
-    }""".formatted(annotation, name, ofLastTest));
+            shop.write(
+                    module + "/src/test/java/shop/" + name + ".java",
+                    testNg
+                            ? TESTS.formatted("org.testng.annotations.Test", name, "(groups = \"never\")")
+                            : TESTS.formatted("org.junit.Test", name, ""));
         }
     }
 
-    private void editPom(String text, String replacement) throws IOException {
-        shop.write(
-                "pom.xml",
-                Files.readString(folder.resolve("checkout/shop/pom.xml")).replace(text, replacement));
+    private static ShopProject gradleShop(Path folder, String settings, String secondClass) throws IOException {
+        ShopProject shop = shopIn(folder);
+        shop.build(/* maven= */ false, settings);
+        for (String name : List.of("TillTest", secondClass)) {
+            shop.write("src/test/java/shop/" + name + ".java", TESTS.formatted("org.junit.Test", name, ""));
+        }
+        return shop;
     }
 
-    private String facts() throws IOException {
-        return Files.readString(folder.resolve("exchange/facts"));
+    private static ShopProject shopIn(Path folder) throws IOException {
+        return new ShopProject(folder.toRealPath().resolve("checkout"));
     }
 
-    /** The tests that run if Postage asks for {@code TillTest} without {@code closes}. */
-    private String narrowRun(String... arguments) throws Exception {
+    private static Run run(ShopProject shop, TestSelection tests, Consumer<Build> limits, String... arguments)
+            throws Exception {
         try (Cleanup cleanup = new Cleanup()) {
-            BuildResult result = new Build(
-                            folder.resolve("checkout/shop"), "", List.of(arguments), false, cleanup, new Progress())
-                    .runAgain(
-                            TestSelection.ordinary(List.of(), List.of("shop.TillTest"), Optional.empty())
-                                    .without(List.of("shop.TillTest#closes")),
-                            "testing");
+            Build build =
+                    new Build(shop.folder().resolve("shop"), "", List.of(arguments), false, cleanup, new Progress());
+            limits.accept(build);
+            BuildResult result = build.runAgain(tests, "testing");
             assertThat(result.breakdown()).isEmpty();
-            return result.outcomes().stream()
-                    .map(BuildResult.Outcome::name)
-                    .sorted()
-                    .collect(Collectors.joining(" "));
+            return new Run(result.outcomes(), Files.readString(shop.folder().resolveSibling("exchange/facts")));
         }
     }
 }
