@@ -51,33 +51,20 @@ final class CompareAccountsIT {
     }
 
     @Test
-    void comparesTheAttemptThatPassedIfATestAlwaysFailsTheFirst() throws Exception {
-        shop.build(/* maven= */ true, "<rerunFailingTestsCount>2</rerunFailingTestsCount>");
+    void countsATestAgainIfItAlwaysFailsAtFirstOrItsCountsWereLost() throws Exception {
+        shop.build(
+                /* maven= */ true, "<rerunFailingTestsCount>2</rerunFailingTestsCount><reuseForks>false</reuseForks>");
         test("TillTest", "if (runs++ == 0) throw new AssertionError(); Till.add();");
-
-        assertThat(compareWithRegression().ends(3).out()).containsPattern("TillTest.runs +objects +10.0 +10,000.0");
-        assertThat(shop.detailsIn("."))
-                .contains("Counted again, because they failed at first or their counts were lost: TillTest.runs.");
-        assertThat(FileTree.files(folder.resolve("cache"), "*.result")).isEmpty();
-    }
-
-    @Test
-    void comparesATestThatGradleHasRetried() throws Exception {
-        shop.build(/* maven= */ false, GRADLE_RETRY);
-        test("TillTest", "if (" + once() + ") throw new AssertionError(); Till.add();");
+        test("CartTest", LOSES_COUNTS.formatted(once()));
 
         assertThat(compareWithRegression().ends(3).out())
-                .contains("Till.add(Till.java:3) has changed", "1 pass, 1 fail");
-    }
-
-    @Test
-    void countsATestAgainIfItsCountsWereLost() throws Exception {
-        shop.build(/* maven= */ true, "<reuseForks>false</reuseForks>");
-        test("TillTest", LOSES_COUNTS.formatted(once()));
-
-        assertThat(compareWithRegression().ends(3).out())
-                .contains("Till.add(Till.java:3) has changed", "1 pass, 1 fail")
+                .containsPattern("TillTest.runs +objects +10.0 +10,000.0")
+                .contains("Till.add(Till.java:3) has changed", "1 pass, 2 fail")
                 .doesNotContain("Missing", "not checked");
+        assertThat(shop.detailsIn("."))
+                .containsPattern("Counted again, because they failed at first or their counts were lost: "
+                        + "CartTest[.\\w]*; TillTest.runs\\.");
+        assertThat(FileTree.files(folder.resolve("cache"), "*.result")).isEmpty();
     }
 
     @Test
@@ -108,15 +95,16 @@ final class CompareAccountsIT {
     }
 
     @Test
-    void buildsEachSideWithoutShortcutsBeforeItGivesUp() throws Exception {
-        shop.build(/* maven= */ false, """
+    void buildsEachSideWithoutShortcutsAndComparesATestThatGradleHasRetried() throws Exception {
+        shop.build(/* maven= */ false, GRADLE_RETRY + """
                 tasks.register('pmdPrepare') { doLast { file('src/main/java/Made.java').text = 'class Made {}' } }
                 compileJava.dependsOn 'pmdPrepare'
                 compileJava.doFirst { assert !System.getenv('JAVA_TOOL_OPTIONS')?.contains('TieredStopAtLevel') }
                 """);
-        test("TillTest", "new Made(); Till.add();");
+        test("TillTest", "new Made(); if (" + once() + ") throw new AssertionError(); Till.add();");
 
-        assertThat(compareWithRegression().ends(3).out()).contains("Till.add(Till.java:3) has changed");
+        assertThat(compareWithRegression().ends(3).out())
+                .contains("Till.add(Till.java:3) has changed", "1 pass, 1 fail");
     }
 
     /** An expression that is true only the first time that any JVM evaluates it. */
@@ -135,6 +123,6 @@ final class CompareAccountsIT {
 
     private CommandLineRun compare() throws IOException {
         shop.write("src/main/java/Till.java", TILL.formatted(10_000));
-        return shop.compare(folder.resolve("cache").toString(), ".");
+        return shop.compareIn(".");
     }
 }
