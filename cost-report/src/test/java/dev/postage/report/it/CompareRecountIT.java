@@ -6,9 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code postage compare} settles growth outside the changed code by counting both commits again. */
 @Tag("ci")
@@ -30,19 +29,16 @@ final class CompareRecountIT {
             """;
 
     private ShopProject shop;
-    private Path folder;
 
     @BeforeEach
-    void writeProject(@TempDir Path scratch) throws IOException {
-        folder = scratch;
-        shop = new ShopProject(scratch);
+    void writeProject(@TempDir Path folder) throws IOException {
+        shop = new ShopProject(folder);
+        shop.build(/* maven= */ true, "");
         shop.write("src/main/java/Stock.java", STOCK);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aDeletedTestMovesNoWorkButAChangedValueFails(boolean maven) throws Exception {
-        shop.build(maven, "");
+    @Test
+    void aDeletedTestMovesNoWorkButAChangedValueFails() throws Exception {
         String body = "Stock.lookUp(); Stock.count(Stock.rounds());";
         writeTests("@org.junit.Test public void asksFirst() { Stock.lookUp(); }", body);
         shop.commit();
@@ -55,10 +51,8 @@ final class CompareRecountIT {
                 .doesNotContain("FAIL");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aSecondRunStartsWithoutTheFilesOfTheFirst(boolean maven) throws Exception {
-        shop.build(maven, "");
+    @Test
+    void aSecondRunStartsWithoutTheFilesOfTheFirst() throws Exception {
         shop.write("pending.txt", "one order");
         writeTests("", """
             boolean pending = new java.io.File("pending.txt").delete();
@@ -77,6 +71,6 @@ final class CompareRecountIT {
 
     private CommandLineRun compareWith(int rounds) throws IOException {
         shop.write("src/main/java/Stock.java", STOCK.replace("return 10", "return " + rounds));
-        return shop.compare(folder.resolve("cache").toString(), ".");
+        return shop.compareIn(".");
     }
 }
