@@ -54,7 +54,10 @@ final class CompareStoppedIT {
     @TempDir
     private Path folder;
 
-    /** A signal with a minus goes to the whole process group, as Ctrl-C does. */
+    /**
+     * A signal with a minus goes to the whole process group, as Ctrl-C does. Gradle's later runs have the same
+     * processes as its first, so only Maven is stopped in those.
+     */
     @ParameterizedTest
     @CsvSource({
         "true, CHECKING_OUT, TERM",
@@ -66,9 +69,8 @@ final class CompareStoppedIT {
         "false, CHECKING_OUT, KILL",
         "false, BUILDING, -INT",
         "false, TESTING, -KILL",
-        "false, READING_COUNTS, KILL",
-        "false, TESTING_THE_BASE, TERM",
-        "false, COUNTING_AGAIN, -INT"
+        "false, TESTING, TERM",
+        "false, READING_COUNTS, KILL"
     })
     void leavesNothingBehind(boolean maven, Phase phase, String signal) throws Exception {
         ShopProject shop = new ShopProject(folder);
@@ -79,7 +81,7 @@ final class CompareStoppedIT {
         shop.write("src/main/java/Till.java", TILL.formatted(ShopProject.FEW));
         shop.commit();
         shop.write("src/main/java/Till.java", TILL.formatted(10_000));
-        Process command = start();
+        Process command = start(shop.warmCache());
         Awaitility.await()
                 .atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofMillis(20))
@@ -138,7 +140,7 @@ final class CompareStoppedIT {
     }
 
     /** In a process group of its own. */
-    private Process start() throws IOException {
+    private Process start(String cache) throws IOException {
         // a shell lets what it starts in the background ignore the signal
         List<String> words = new ArrayList<>(List.of("env", "--default-signal=INT", "setsid"));
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -150,7 +152,7 @@ final class CompareStoppedIT {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("printed").toFile());
         command.environment().remove("GITHUB_STEP_SUMMARY");
-        command.environment().put("POSTAGE_CACHE", folder.resolve("cache").toString());
+        command.environment().put("POSTAGE_CACHE", cache);
         command.environment().put("STOPPED_IN", folder.toString());
         return command.start();
     }
