@@ -68,8 +68,13 @@ final class UnknownConsumerIT {
 
     private static final String SUBSCRIBES = "Bus.tick(time -> kept = time); Bus.subscribe(order -> ship(order));";
     private static final String POLLS = "while (true) ship(Bus.receive());";
+    private static final String FORMATS_AND_POLLS =
+            "while (true) { kept = String.format(\"%d\", 1);\n ship(Bus.receive()); }";
+    private static final String MATCHES = "if (order.matches(\"[0-9]+\")) kept = order;";
     private static final String WASTE = "for (int i = 0; i < 30; i++) kept = new Object();";
     private static final String WASTE_LINE = "Shop.ship(Shop.java:7)";
+
+    private static final SharedBaseline WITHOUT_A_ROW = new SharedBaseline();
 
     @TempDir
     private Path folder;
@@ -97,36 +102,44 @@ final class UnknownConsumerIT {
     }
 
     @Test
-    void gatesTheWholeServiceIfItHasNoRowAndSuggestsADeliveryPoint() throws IOException {
-        write("", POLLS);
-        assertThat(count("--save-baseline", "main").ends(0).out())
+    void measuresTheWholeServiceIfItHasNoRowAndSuggestsADeliveryPoint() throws IOException {
+        assertThat(useBaselineWithoutARow().out())
                 .contains("the whole service", "shop.Shop#ship ran once per message", "--delivery 'shop.Shop#ship'");
         assertThat(saved()).containsOnlyKeys("shop.Shop");
+    }
 
-        write("kept = order.toCharArray();", POLLS);
-        assertThat(count("--baseline", "main").ends(0).out())
-                .contains("More work in a method outside any row", "shop.Shop.ship", "1 notice");
-
-        write(WASTE, POLLS);
+    @Test
+    void gatesTheWholeServiceIfItHasNoRow() throws IOException {
+        useBaselineWithoutARow();
+        write(MATCHES + WASTE, FORMATS_AND_POLLS);
 
         assertThat(count("--baseline", "main").ends(3).out())
                 .contains(WASTE_LINE)
                 .containsPattern("objects .* (10 %|5) more");
-        assertThat(count("--delivery", "shop.Shop#sip").ends(1).out()).contains("shop.Shop#sip was not called");
     }
 
     @Test
-    void givesNoNoticeForAGainButKeepsItNextToAnUnrelatedOne() throws IOException {
-        String matches = "if (order.matches(\"[0-9]+\")) kept = order;";
-        String formats = "while (true) { kept = String.format(\"%d\", 1);\n ship(Bus.receive()); }";
-        write(matches, formats);
-        count("--save-baseline", "main").ends(0);
+    void givesNoNoticeForAGain() throws IOException {
+        useBaselineWithoutARow();
+        write("if (order.charAt(0) >= '0' && order.charAt(0) <= '9') kept = order;", FORMATS_AND_POLLS);
 
-        write("if (order.charAt(0) >= '0' && order.charAt(0) <= '9') kept = order;", formats);
         assertThat(count("--baseline", "main").ends(0).out()).doesNotContain("More work", "notice");
+    }
 
-        write(matches + " kept = order.toCharArray();", POLLS);
-        assertThat(count("--baseline", "main").ends(0).out()).contains("More work", "shop.Shop.ship", "1 notice");
+    @Test
+    void givesANoticeForALittleMoreWorkEvenNextToAnUnrelatedGain() throws IOException {
+        useBaselineWithoutARow();
+        write(MATCHES + " kept = order.toCharArray();", POLLS);
+
+        assertThat(count("--baseline", "main").ends(0).out())
+                .contains("More work in a method outside any row", "shop.Shop.ship", "1 notice");
+    }
+
+    @Test
+    void refusesADeliveryPointThatIsNeverCalled() throws IOException {
+        write("", POLLS);
+
+        assertThat(count("--delivery", "shop.Shop#sip").ends(1).out()).contains("shop.Shop#sip was not called");
     }
 
     @Test
@@ -146,6 +159,13 @@ final class UnknownConsumerIT {
         count("--delivery", "shop.Shop#ship", "--no-lines", "--renew-baseline", "main")
                 .ends(0);
         assertThat(saved()).containsKeys("shop.Shop shop.Shop.main.subscribe", "shop.Shop shop.Shop.ship");
+    }
+
+    private CommandLineRun useBaselineWithoutARow() throws IOException {
+        return WITHOUT_A_ROW.provideIn(folder, () -> {
+            write(MATCHES, FORMATS_AND_POLLS);
+            return count("--save-baseline", "main");
+        });
     }
 
     private void write(String perOrder, String consumer) throws IOException {
