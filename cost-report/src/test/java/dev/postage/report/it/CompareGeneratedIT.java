@@ -3,6 +3,7 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,36 +12,34 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class CompareGeneratedIT {
     private static final String MAPPER = """
-            package app;
+            package prices;
             @org.mapstruct.Mapper
             public interface PriceMapper {
                 record Price(double total) {}
                 record Label(String total) {}
-                %s
+                [[|@org.mapstruct.Mapping(target = "total", numberFormat = "0.00")]]
                 Label label(Price price);
             }
             """;
 
+    private static final String TEST = """
+            package prices;
+            public class PriceTest {
+                @org.junit.Test public void labels() {
+                    for (int i = 0; i < 5; i++) new PriceMapperImpl().label(new PriceMapper.Price(i));
+                }
+            }
+            """;
+
+    static final Map<String, String> FILES =
+            Map.of("src/main/java/prices/PriceMapper.java", MAPPER, "src/test/java/prices/PriceTest.java", TEST);
+
     @Test
     void givesItsLinesAdviceAndNamesItsSource(@TempDir Path folder) throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ true, "");
-        shop.dependOn("org.mapstruct:mapstruct:1.6.3", "org.mapstruct:mapstruct-processor:1.6.3");
-        shop.write("src/main/java/app/PriceMapper.java", MAPPER.formatted(""));
-        shop.write("src/test/java/app/PriceTest.java", """
-                package app;
-                public class PriceTest {
-                    @org.junit.Test public void labels() {
-                        for (int i = 0; i < 5; i++) new PriceMapperImpl().label(new PriceMapper.Price(i));
-                    }
-                }
-                """);
-        shop.commit();
-        shop.write(
-                "src/main/java/app/PriceMapper.java",
-                MAPPER.formatted("@org.mapstruct.Mapping(target = \"total\", numberFormat = \"0.00\")"));
+        Regressions found = Regressions.compare(folder);
 
-        assertThat(shop.compareIn("").ends(3).out().replaceAll("\\s+", " "))
+        assertThat(found.details()).containsPattern("PriceMapperImpl.label.* FAIL\n");
+        assertThat(found.sentences())
                 .contains(
                         "Builds a NumberFormat for each call",
                         "This file is generated, so change its source.",

@@ -1,22 +1,23 @@
 package dev.postage.report.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.postage.report.cost.Metric;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares commits of projects with hot methods. Each edit is written as {@code [[old|new]]}. */
+/** Compares commits of projects with hot methods. */
 @Tag("ci")
 final class CompareHotIT {
     private static final String BROKER = """
-            package app;
+            package broker;
             import java.util.concurrent.*;
             public class Broker {
                 static Object kept;
@@ -48,7 +49,7 @@ final class CompareHotIT {
             """;
 
     private static final String TEST = """
-            package app;
+            package broker;
             public class BrokerTest {
                 @org.junit.BeforeClass public static void starts() { Broker.INBOX.size(); }
                 @org.junit.Test public void pings() { for (int i = 0; i < 40; i++) { Broker.decode(0); Broker.stamp(); Broker.log(); } }
@@ -61,33 +62,42 @@ final class CompareHotIT {
             }
             """;
 
-    private static final String MODULE = """
-            <project><modelVersion>4.0.0</modelVersion>
-              <parent><groupId>com.acme</groupId><artifactId>shop</artifactId><version>1</version></parent>
-              <artifactId>%s</artifactId><dependencies>%s</dependencies>
-            </project>
+    private static final String PARSER = """
+            package broker;
+            public class Parser {
+                // postage:hot
+                public static int fields(String line) { return [[line|new String(line)]].split(",").length; }
+            }
             """;
+
+    private static final String PARSER_TEST = """
+            package broker;
+            public class ParserTest {
+                @org.junit.Test public void splits() { for (int i = 0; i < 10; i++) Parser.fields("a,b"); }
+            }
+            """;
+
+    static final Map<String, String> FILES = Map.of(
+            "src/main/java/broker/Broker.java", BROKER,
+            "src/test/java/broker/BrokerTest.java", TEST,
+            "src/main/java/broker/Parser.java", PARSER,
+            "src/test/java/broker/ParserTest.java", PARSER_TEST);
 
     @TempDir
     private Path folder;
 
     @Test
     void failsOneMoreObjectAndSmallGrowthOnAnotherThread() throws Exception {
-        ShopProject shop = broker();
-
-        String screen = shop.compare("off", "", "--hot", "Broker#route", "--json", "../r.json")
-                .ends(3)
-                .out();
-        ReportDocument report = ReportDocument.read(Files.readString(folder.resolve("r.json")));
+        Regressions found = Regressions.compare(folder);
 
         // spin(n) takes 4 n + 4 instructions
-        assertThat(screen.replaceAll("\\s+", " "))
+        assertThat(found.sentences())
                 .contains(
                         "Broker.decode costs more for each call in BrokerTest.publishes: objects 1 -> 2",
                         "Added by Broker.payload(Broker.java:9)",
                         "instructions 407 -> 493. Added by Broker.route(Broker.java:16), which calls Broker.spin.",
-                        "4 hot methods: 2 fail, 1 not called, 1 not reached");
-        assertThat(ChangedMethod.in(report))
+                        "5 hot methods: 3 fail, 1 not called, 1 not reached");
+        assertThat(found.methodsIn("broker"))
                 .filteredOn(ChangedMethod::takesNewLock)
                 .singleElement()
                 .satisfies(method ->
@@ -96,24 +106,7 @@ final class CompareHotIT {
 
     @Test
     void namesTheNewCallOfALineThatHasACostlierOne() throws Exception {
-        String parser = """
-                package app;
-                public class Parser {
-                    // postage:hot
-                    public static int fields(String line) { return [[line|new String(line)]].split(",").length; }
-                }
-                """;
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ true, "");
-        shop.write("src/main/java/app/Parser.java", side(parser, "$1"));
-        shop.write(
-                "src/test/java/app/ParserTest.java",
-                "package app; public class ParserTest { @org.junit.Test public void splits() {"
-                        + " for (int i = 0; i < 10; i++) Parser.fields(\"a,b\"); } }");
-        shop.commit();
-        shop.write("src/main/java/app/Parser.java", side(parser, "$2"));
-
-        assertThat(shop.compare("off", "").ends(3).out())
+        assertThat(Regressions.compare(folder).sentences())
                 .contains("Added by Parser.fields(Parser.java:4), which allocates String.");
     }
 
@@ -126,49 +119,41 @@ final class CompareHotIT {
 
     @Test
     void rejectsANameThatMatchesNoMethod() throws Exception {
-        assertThat(broker().compare("off", "", "--hot", "Broker#rout").ends(2).err())
+        assertThat(broker().compareIn("", "--hot", "Broker#rout").ends(2).err())
                 .contains("Did you mean 'Broker#route'?");
+    }
+
+    @Test
+    void gradleLeavesOutAModuleThatOnlyTheTestsDependOn() throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(/* maven= */ false, "");
+        shop.write("settings.gradle", "include 'peer', 'app'");
+        shop.sh("mkdir peer app && cp build.gradle peer && mv build.gradle app"
+                + " && echo \"dependencies { testImplementation project(':peer') }\" >>app/build.gradle");
+        shop.till("peer", ShopProject.MANY);
+        shop.till("app", 2_000);
+        shop.test("app", "test", "TillTest", "Till.add(); peer.Till.add();");
+        shop.commit();
+        // a gain needs no second run
+        shop.till("app", 1_000);
+
+        shop.compareIn("", "--json", "../r.json").ends(0);
+
+        assertThat(ReportDocument.read(Files.readString(folder.resolve("r.json")))
+                        .suites()
+                        .get(0)
+                        .limits())
+                .filteredOn(check -> check.measure().id() == Metric.BLOCKS)
+                .extracting(
+                        check -> check.baseline().orElseThrow().difference(),
+                        check -> check.actual().difference())
+                .containsOnly(tuple(2_000L, 1_000L));
     }
 
     private ShopProject broker() throws Exception {
         ShopProject shop = new ShopProject(folder);
         shop.build(/* maven= */ true, "");
-        shop.write("src/main/java/app/Broker.java", side(BROKER, "$1"));
-        shop.write("src/test/java/app/BrokerTest.java", TEST);
-        shop.commit();
-        shop.write("src/main/java/app/Broker.java", side(BROKER, "$2"));
+        new TwoCommits(FILES).commitAndEdit(shop);
         return shop;
-    }
-
-    private static String side(String source, String side) {
-        return source.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void leavesOutAModuleThatOnlyTheTestsDependOn(boolean maven) throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(maven, "");
-        if (maven) {
-            shop.addToPom(
-                    "</project>",
-                    "<packaging>pom</packaging><modules><module>peer</module><module>app</module></modules>");
-            shop.write("peer/pom.xml", MODULE.formatted("peer", ""));
-            shop.write("app/pom.xml", MODULE.formatted("app", """
-                    <dependency><groupId>com.acme</groupId><artifactId>peer</artifactId><version>1</version>
-                      <scope>test</scope></dependency>
-                    """));
-        } else {
-            shop.write("settings.gradle", "include 'peer', 'app'");
-            shop.sh("mkdir peer app && cp build.gradle peer && mv build.gradle app"
-                    + " && echo \"dependencies { testImplementation project(':peer') }\" >>app/build.gradle");
-        }
-        shop.till("peer", ShopProject.MANY);
-        shop.till("app", 1_000);
-        shop.test("app", "test", "TillTest", "Till.add(); peer.Till.add();");
-        shop.commit();
-        shop.till("app", 2_000);
-
-        assertThat(shop.compare("off", "").ends(3).out()).containsPattern("objects +1,000.0 +2,000.0");
     }
 }

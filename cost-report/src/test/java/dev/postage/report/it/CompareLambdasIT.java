@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
-import dev.postage.report.document.ReportDocument;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,9 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("ci")
 final class CompareLambdasIT {
-    /** Each edit is written as {@code [[old|new]]}. */
     private static final String CART = """
-            package app;
+            package cart;
             public class Cart {
                 static void spin(int n) { while (n-- > 0) {} }
                 static final String LABEL = String.valueOf([[1|2]]);
@@ -37,39 +34,29 @@ final class CompareLambdasIT {
             }
             """;
 
-    @TempDir
-    private static Path folder;
+    private static final String TEST = "package cart; public class %s { @org.junit.Test public void runs() { %s } }";
 
-    private static String screen;
-    private static ReportDocument report;
+    static final Map<String, String> FILES = Map.of(
+            "src/main/java/cart/Cart.java",
+            CART,
+            "src/test/java/cart/OldTest.java",
+            TEST.formatted("OldTest", "Cart.old().run(); Cart.Codes.SAME.run();"),
+            "src/test/java/cart/GrowsTest.java",
+            TEST.formatted("GrowsTest", "Cart.GROWS.run();"),
+            "src/test/java/cart/NewTest.java",
+            "[[|" + TEST.formatted("NewTest", "Cart.first(); Cart.last().run(); Cart.used(); Cart.lazy();") + "]]");
+
+    private static Regressions found;
 
     @BeforeAll
-    static void compare() throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.build(/* maven= */ true, "");
-        writeCart(shop, "$1");
-        test(shop, "OldTest", "Cart.old().run(); Cart.Codes.SAME.run();");
-        test(shop, "GrowsTest", "Cart.GROWS.run();");
-        shop.commit();
-        writeCart(shop, "$2");
-        test(shop, "NewTest", "Cart.first(); Cart.last().run(); Cart.used(); Cart.lazy();");
-        screen = shop.compareIn(".", "--json", "../r.json").ends(3).out();
-        report = ReportDocument.read(Files.readString(folder.resolve("r.json")));
-    }
-
-    private static void writeCart(ShopProject shop, String side) throws IOException {
-        shop.write("src/main/java/app/Cart.java", CART.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side));
-    }
-
-    private static void test(ShopProject shop, String name, String body) throws IOException {
-        shop.write(
-                "src/test/java/app/" + name + ".java",
-                "package app; public class %s { @org.junit.Test public void runs() { %s } }".formatted(name, body));
+    static void compare(@TempDir Path folder) throws Exception {
+        found = Regressions.compare(folder);
     }
 
     @Test
     void namesOnlyTheCodeThatNoTestRan() {
-        assertThat(new Account(report).unmeasuredMethods())
+        assertThat(new Account(found.report()).unmeasuredMethods())
+                .filteredOn(code -> code.className().startsWith("cart."))
                 .map(code -> code.method().orElseThrow().replaceFirst("[0-9]+$", "") + ":"
                         + code.line().orElseThrow())
                 .containsExactlyInAnyOrder("run:6", "lambda$lazy$:11");
@@ -86,12 +73,12 @@ final class CompareLambdasIT {
 
     @Test
     void listsAStaticInitialiserOnlyForALambdaThatHasChanged() {
-        assertThat(methods("<clinit>")).map(method -> method.code().className()).containsExactly("app.Cart");
-        assertThat(screen).containsPattern("Cart.lambda\\$static\\(Cart.java:5\\) .* FAIL\n");
+        assertThat(methods("<clinit>")).map(method -> method.code().className()).containsExactly("cart.Cart");
+        assertThat(found.details()).containsPattern("Cart.lambda\\$static:5 .* FAIL\n");
     }
 
     private static List<ChangedMethod> methods(String name) {
-        return ChangedMethod.in(report).stream()
+        return found.methodsIn("cart").stream()
                 .filter(method -> method.code().method().orElseThrow().equals(name))
                 .toList();
     }
