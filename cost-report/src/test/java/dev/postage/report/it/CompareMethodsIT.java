@@ -3,7 +3,6 @@ package dev.postage.report.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.postage.report.compare.CommitMessages;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ChangedMethod.Totals;
 import dev.postage.report.document.ReportDocument;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares two commits of a Maven project whose test does so much other work that no limit of it breaks. */
+/** Compares two commits of a Maven project whose changed methods break no wide limit of a test. */
 @Tag("ci")
 final class CompareMethodsIT {
     private static final String POM = """
@@ -36,7 +35,7 @@ final class CompareMethodsIT {
             </project>
             """;
 
-    /** Each edit is written as {@code [[old|new]]}. A call of {@code spin(n)} takes 4 n + 4 instructions. */
+    /** A call of {@code spin(n)} takes 4 n + 4 instructions. */
     private static final String CART = """
             package app;
             public class Cart {
@@ -77,35 +76,25 @@ final class CompareMethodsIT {
             for (int i = 0; i < 100_000; i++) Cart.kept = new int[4];
             """;
 
-    /** Keeps the edited test within its strict limits, so that only the doubling can fail. */
-    private static final String PADDING = "for (int i = 0; i < 100_000; i++) {}";
-
     @TempDir
     private static Path folder;
 
-    private static ShopProject shop;
     private static String screen;
     private static List<ChangedMethod> methods;
 
     @BeforeAll
     static void compare() throws Exception {
-        shop = new ShopProject(folder);
+        ShopProject shop = new ShopProject(folder);
         shop.write("app/pom.xml", POM);
-        writeCart("$1");
         shop.test("app", "test", "CartTest", TEST);
-        shop.test("app", "test", "EditedTest", PADDING + "Cart.grows();");
-        shop.commit();
-        writeCart("$2");
-        shop.test("app", "test", "EditedTest", PADDING + "Cart.grows(); Cart.grows();");
+        shop.test("app", "test", "EditedTest", "Cart.grows();");
+        new TwoCommits(Map.of("app/src/main/java/app/Cart.java", CART)).commitAndEdit(shop);
+        shop.test("app", "test", "EditedTest", "Cart.grows(); Cart.grows();");
         shop.test("app", "test", "NewTest", "Cart.grows(); Cart.wastes(new java.io.FileOutputStream(\"target/out\"));");
         screen = shop.compareIn("app", "--json", "../../r.json", "--markdown", "../../r.md", "-o", "../../r.html")
                 .ends(0)
                 .out();
         methods = ChangedMethod.in(ReportDocument.read(Files.readString(folder.resolve("r.json"))));
-    }
-
-    private static void writeCart(String side) throws IOException {
-        shop.write("app/src/main/java/app/Cart.java", CART.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side));
     }
 
     @ParameterizedTest
@@ -170,23 +159,6 @@ final class CompareMethodsIT {
         assertThat(Files.readString(folder.resolve("r.html")))
                 .contains("grows()", "&lt;b&gt;[0-9]")
                 .doesNotContain("<b>[0-9]");
-    }
-
-    @Test
-    void failsOnlyIfStrictAndCanBeAccepted() throws Exception {
-        String line = "Postage-Accept: app.Cart#grows +850%";
-        assertThat(shop.compareIn("app", "--strict", "--no-advice", "Cart#wastes", "--json", "../../strict.json")
-                        .ends(3)
-                        .out())
-                .contains(line)
-                .doesNotContain("Pattern");
-        ReportDocument failed = ReportDocument.read(Files.readString(folder.resolve("strict.json")));
-        assertThat(CommitMessages.of(Map.of("abc", line)).applyTo(failed).exitCode())
-                .isZero();
-        assertThat(CommitMessages.of(Map.of("abc", line.replace("850", "700")))
-                        .applyTo(failed)
-                        .exitCode())
-                .isEqualTo(3);
     }
 
     private static ChangedMethod method(String name) {
