@@ -6,11 +6,10 @@ import dev.postage.report.launch.TestedJava;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares benchmarks between commits of real Maven and Gradle builds, and between releases of a library. */
 @Tag("ci")
@@ -26,75 +25,44 @@ final class CompareBenchmarksIT {
     private static final String DEPENDENCY =
             "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
 
+    private static final String SUBPROJECTS =
+            "subprojects { apply plugin: 'java'; repositories { mavenLocal(); mavenCentral() } }\n";
+    private static final String DRAWER =
+            "package core; public class Drawer { public static void open() { for (int i = 0; i < [[20|10]]; i++); } }";
+    private static final String DRAWER_BENCH = """
+            package bench;
+            public class DrawerBench {
+                @org.openjdk.jmh.annotations.Benchmark public void opens() { core.Drawer.open(); }
+            }
+            """;
+    private static final String TILL = """
+            package core;
+            public class Till {
+                static Object kept;
+                public static void add() { for (int i = 0; i < [[10|11]]; i++) kept = new int[4]; }
+            }
+            """;
+
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"main", "test"})
-    void measuresWhatAChangeReachesInAMavenModule(String sourceSet) throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.write(".mvn/jvm.config", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-        shop.write(
-                "pom.xml",
-                POM.formatted(
-                        "shop",
-                        "<packaging>pom</packaging><modules><module>core</module><module>bench</module></modules>"));
-        shop.write("core/pom.xml", POM.formatted("core", ""));
-        shop.write(
-                "bench/pom.xml",
-                POM.formatted(
-                        "bench",
-                        "<dependencies>" + DEPENDENCY.formatted("com.acme", "core", "1")
-                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-core", JmhProject.NEWEST)
-                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)
-                                + "</dependencies>"));
-
-        comparesTheTill(shop, "bench/src/" + sourceSet);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"gradle", "\"$OLDEST_GRADLE_HOME/bin/gradle\""})
-    void findsGradlesJmhSourceSet(String gradle) throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        shop.write("gradlew", "exec " + gradle + " \"$@\"");
-        shop.write("settings.gradle", "include 'core', 'bench'");
-        shop.write(
-                "gradle.properties",
-                "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m");
-        shop.write("bench/build.gradle", """
-                sourceSets { jmh }
-                dependencies {
-                    jmhImplementation project(':core'), 'org.openjdk.jmh:jmh-core:%1$s'
-                    jmhAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:%1$s'
-                }
-                """.formatted(JmhProject.NEWEST));
-        shop.write(
-                "build.gradle", "subprojects { apply plugin: 'java'; repositories { mavenLocal(); mavenCentral() } }");
-
-        comparesTheTill(shop, "bench/src/jmh");
-    }
-
-    private static void comparesTheTill(ShopProject shop, String sources) throws Exception {
-        shop.till("core", 10);
-        shop.write(sources + "/java/bench/TillBench.java", """
+    @Test
+    void measuresWhatAChangeReachesInAMavenModule() throws Exception {
+        ShopProject shop = mavenModules();
+        shop.write("bench/src/main/java/bench/DrawerBench.java", DRAWER_BENCH);
+        shop.write("bench/src/main/java/bench/TillBench.java", """
                 package bench;
+                import org.openjdk.jmh.annotations.Benchmark;
                 public class TillBench {
-                    @org.openjdk.jmh.annotations.Benchmark public void adds() { core.Till.add(); }
-                    @org.openjdk.jmh.annotations.Benchmark public void breaks() { throw new IllegalStateException("closed"); }
+                    @Benchmark public void adds() { core.Till.add(); }
+                    @Benchmark public void breaks() { throw new IllegalStateException("closed"); }
                 }
                 """);
         shop.write(
-                sources + "/java/bench/OtherBench.java",
-                "package bench; public class OtherBench { @org.openjdk.jmh.annotations.Benchmark public void idles() {} }");
-        String drawer =
-                "package core; public class Drawer { public static void open() { for (int i = 0; i < %d; i++); } }";
-        String opens = "package bench; public class DrawerBench { @org.openjdk.jmh.annotations.Benchmark"
-                + " public void opens() { core.Drawer.open(); } }";
-        shop.write("core/src/main/java/core/Drawer.java", drawer.formatted(20));
-        shop.write(sources + "/java/bench/DrawerBench.java", opens);
-        shop.commit();
-        shop.till("core", 11);
-        shop.write("core/src/main/java/core/Drawer.java", drawer.formatted(10));
+                "bench/src/main/java/bench/OtherBench.java",
+                "package bench; public class OtherBench {"
+                        + " @org.openjdk.jmh.annotations.Benchmark public void idles() {} }");
+        editCore(shop);
 
         CommandLineRun run = shop.compareIn(".", "--verbose").ends(3);
 
@@ -113,51 +81,53 @@ final class CompareBenchmarksIT {
     }
 
     @Test
-    void runsBothSidesOnTheNewerToolchain() throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        String script = """
-                plugins { id 'java' }
-                repositories { mavenLocal(); mavenCentral() }
-                java.toolchain.languageVersion = JavaLanguageVersion.of(%d)
-                sourceSets { main.java.srcDir 'core/src/main/java'; speed }
-                dependencies {
-                    speedImplementation sourceSets.main.output, 'org.openjdk.jmh:jmh-core:%2$s'
-                    speedAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:%2$s'
-                }
-                """;
-        shop.write("gradle.properties", "org.gradle.java.installations.paths=" + TestedJava.home(21));
-        shop.write("build.gradle", script.formatted(21, JmhProject.NEWEST));
-        shop.write("src/speed/java/bench/TillBench.java", """
-                package bench;
-                public class TillBench { @org.openjdk.jmh.annotations.Benchmark public void adds() { core.Till.add(); } }
-                """);
-        shop.till("core", 10);
-        shop.commit();
-        shop.write("build.gradle", script.formatted(17, JmhProject.NEWEST));
-        shop.till("core", 11);
+    void findsBenchmarksAmongMavensTestsAndNamesAGroupOnceForAllItsParameters() throws Exception {
+        ShopProject shop = mavenModules();
+        shop.write("bench/src/test/java/shop/Base.java", "package shop; public class Base {}");
+        shop.write("bench/src/test/java/shop/Bench.java", JmhProject.source("""
+                @State(Scope.Group) public static class Shared { @Param({"1", "2", "3"}) public int size; }
+                @Benchmark public void alone() { core.Drawer.open(); }
+                @Benchmark @Group("pair") public void reads(Shared shared) { core.Drawer.open(); }
+                @Benchmark @Group("pair") public void writes(Shared shared) { core.Drawer.open(); }
+                """));
+        editCore(shop);
 
-        assertThat(shop.compareIn(".").ends(3).out()).contains("11 objects instead of 10", "Both ran on Java 21");
+        assertThat(shop.compareIn(".").ends(0).out())
+                .containsPattern("Drawer.open.* 106 -> 56 ")
+                .containsOnlyOnce("@Group")
+                .contains("NOT CHECKED, because a @Group of threads cannot be counted: shop.Bench#pair.");
     }
 
     @Test
-    void namesAGroupOfThreadsOnceForAllItsParameters() throws Exception {
-        ShopProject shop = new ShopProject(folder);
-        writePomWithJmh(shop);
-        String source = JmhProject.source("""
-                @State(Scope.Group) public static class Shared { @Param({"1", "2", "3"}) public int size; }
-                static int more(int size) { return size + 1; }
-                @Benchmark public int alone() { return more(1); }
-                @Benchmark @Group("pair") public int reads(Shared shared) { return more(shared.size); }
-                @Benchmark @Group("pair") public int writes(Shared shared) { return more(shared.size); }
-                """);
-        shop.write("src/main/java/shop/Base.java", "package shop; public class Base {}");
-        shop.write("src/main/java/shop/Bench.java", source);
-        shop.commit();
-        shop.write("src/main/java/shop/Bench.java", source.replace("size + 1", "size + 2"));
+    void findsTheJmhSourceSetOfTheOldestGradle() throws Exception {
+        ShopProject shop = gradleProjects("jmh");
+        shop.write("gradlew", "exec \"$OLDEST_GRADLE_HOME/bin/gradle\" \"$@\"");
+        shop.write("bench/src/jmh/java/bench/DrawerBench.java", DRAWER_BENCH);
+        editCore(shop);
 
-        assertThat(shop.compareIn(".").ends(0).out())
-                .containsOnlyOnce("@Group")
-                .contains("NOT CHECKED, because a @Group of threads cannot be counted: shop.Bench#pair.");
+        CommandLineRun run = shop.compareIn(".", "--verbose").ends(0);
+
+        assertThat(run.err()).doesNotContain("  | ");
+        assertThat(run.out()).containsPattern("Drawer.open.* 106 -> 56 ");
+    }
+
+    @Test
+    void runsBothSidesOfAnyGradleSourceSetOnTheNewerToolchain() throws Exception {
+        ShopProject shop = gradleProjects("speed");
+        shop.write("bench/src/speed/java/bench/TillBench.java", """
+                package bench;
+                public class TillBench {
+                    @org.openjdk.jmh.annotations.Benchmark public void adds() { core.Till.add(); }
+                }
+                """);
+        String toolchain = "subprojects { java.toolchain.languageVersion = JavaLanguageVersion.of([[21|17]]) }";
+        new TwoCommits(Map.of("core/src/main/java/core/Till.java", TILL, "build.gradle", SUBPROJECTS + toolchain))
+                .commitAndEdit(shop);
+
+        CommandLineRun run = shop.compareIn(".").ends(3);
+
+        assertThat(run.err()).doesNotContain("  | ");
+        assertThat(run.out()).contains("11 objects instead of 10", "Till.add(Till.java:4)", "Both ran on Java 21");
     }
 
     @Test
@@ -191,6 +161,50 @@ final class CompareBenchmarksIT {
 
         assertThat(run.ends(3).out())
                 .contains("shop.Bench#records", "TimeWindowMax.record(TimeWindowMax.java:69)", "1 pass", "1 fail");
+    }
+
+    private ShopProject mavenModules() throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.write(".mvn/jvm.config", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        shop.write(
+                "pom.xml",
+                POM.formatted(
+                        "shop",
+                        "<packaging>pom</packaging><modules><module>core</module><module>bench</module></modules>"));
+        shop.write("core/pom.xml", POM.formatted("core", ""));
+        shop.write(
+                "bench/pom.xml",
+                POM.formatted(
+                        "bench",
+                        "<dependencies>" + DEPENDENCY.formatted("com.acme", "core", "1")
+                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-core", JmhProject.NEWEST)
+                                + DEPENDENCY.formatted("org.openjdk.jmh", "jmh-generator-annprocess", JmhProject.NEWEST)
+                                + "</dependencies>"));
+        return shop;
+    }
+
+    private ShopProject gradleProjects(String sourceSet) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.write("settings.gradle", "include 'core', 'bench'");
+        shop.write("gradle.properties", """
+                org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m
+                org.gradle.java.installations.paths=%s
+                """.formatted(TestedJava.home(21)));
+        shop.write("build.gradle", SUBPROJECTS);
+        shop.write("bench/build.gradle", """
+                sourceSets { %1$s }
+                dependencies {
+                    %1$sImplementation project(':core'), 'org.openjdk.jmh:jmh-core:%2$s'
+                    %1$sAnnotationProcessor 'org.openjdk.jmh:jmh-generator-annprocess:%2$s'
+                }
+                """.formatted(sourceSet, JmhProject.NEWEST));
+        return shop;
+    }
+
+    /** Commits the project, and then makes the till cost more and the drawer less. */
+    private static void editCore(ShopProject shop) throws Exception {
+        new TwoCommits(Map.of("core/src/main/java/core/Till.java", TILL, "core/src/main/java/core/Drawer.java", DRAWER))
+                .commitAndEdit(shop);
     }
 
     private static void writePomWithJmh(ShopProject shop) throws Exception {
