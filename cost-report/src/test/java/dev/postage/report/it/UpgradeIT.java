@@ -49,8 +49,13 @@ final class UpgradeIT {
         return CommandLineRun.of(folder, variables, console -> console.execute(arguments));
     }
 
+    /** Measures each release in a single JVM. */
     private CommandLineRun upgrade(String... words) throws Exception {
-        List<String> all = new ArrayList<>(List.of("upgrade", "--at", "12,24", "--delivery", PROGRAM + "#write"));
+        return upgradeAt("1,10,20", words);
+    }
+
+    private CommandLineRun upgradeAt(String messages, String... words) throws Exception {
+        List<String> all = new ArrayList<>(List.of("upgrade", "--at", messages, "--delivery", PROGRAM + "#write"));
         all.addAll(List.of(words));
         all.addAll(List.of("--", "-cp", CLASSES, PROGRAM, "{n}"));
         return run(all.toArray(String[]::new));
@@ -58,7 +63,8 @@ final class UpgradeIT {
 
     @Test
     void reportsTheChangeInCost() throws Exception {
-        String out = upgrade(
+        String out = upgradeAt(
+                        "12,24",
                         "org.yaml:snakeyaml",
                         "2.1",
                         "2.2",

@@ -26,9 +26,8 @@ final class UpgradeSizesIT {
     @Test
     void namesTheQuadraticLineOfTheLibrary(@TempDir Path folder, @TempDir Path home) throws IOException {
         Files.writeString(folder.resolve("Word.java"), SOURCE);
-        String command =
-                "upgrade --at 4,8 --sizes 4,8,16,32 --limit *:bytes<=linear --delivery Word#parse --sources Word.java"
-                        + " org.yaml:snakeyaml 2.1 2.2 -- Word {n} {size}";
+        String command = "upgrade --at 1,10,20 --sizes 4,8,16,32 --limit *:bytes<=linear --delivery Word#parse"
+                + " --sources Word.java org.yaml:snakeyaml 2.1 2.2 -- Word {n} {size}";
 
         CommandLineRun run = CommandLineRun.of(
                 folder, RememberingMaven.install(home), console -> console.execute(command.split(" ")));
