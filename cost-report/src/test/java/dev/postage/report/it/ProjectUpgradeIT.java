@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,21 +40,19 @@ final class ProjectUpgradeIT {
             </project>
             """;
 
-    private static final String WITH_TESTS = """
-            <project>
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>com.acme</groupId><artifactId>till</artifactId><version>1</version>
-              <properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
-              <dependencies><dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency></dependencies>
-              <build><plugins><plugin>
-                <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
-                <configuration><argLine>-XX:TieredStopAtLevel=1</argLine></configuration>
-              </plugin></plugins></build>
-            </project>
+    private static final String TILL = """
+            class Till {
+                static Object kept;
+                static void add() { for (int i = 0; i < [[100|1000]]; i++) kept = new int[4]; }
+            }
             """;
 
-    private static final String TILL =
-            "class Till { static Object kept; static void add() { for (int i = 0; i < %d; i++) kept = new int[4]; } }";
+    private static final String TILL_TEST = """
+            public class TillTest {
+                @org.junit.Test public void adds() { Till.add(); }
+                @org.junit.Test public void fails() { throw new Error(); }
+            }
+            """;
 
     private static final String GRADLE = """
             plugins { id 'java' }
@@ -223,10 +222,8 @@ final class ProjectUpgradeIT {
 
     @Test
     void comparesTheOrdinaryTestsOfAProjectWithoutScenarios() throws Exception {
-        git("rm", "--quiet", "-r", "app", "text");
-        write("pom.xml", WITH_TESTS);
-        commitTestsAndChangeTheCode();
-        String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--strict")
+        String out = till(/* maven= */ true)
+                .postage("upgrade", "--base", "HEAD", "--strict")
                 .ends(3)
                 .out();
         assertThat(out)
@@ -236,31 +233,27 @@ final class ProjectUpgradeIT {
 
     @Test
     void comparesTheTestsOfAGradleProjectOnRequest() throws Exception {
-        git("rm", "--quiet", "-r", "pom.xml", "app", "text");
-        write("gradle.properties", GRADLE_PROPERTIES);
-        write("settings.gradle", "");
-        write("build.gradle", GRADLE.formatted("'junit:junit:4.13.2'") + "test.jvmArgs '-XX:TieredStopAtLevel=1'");
-        commitTestsAndChangeTheCode();
-        write(
-                "src/test/java/NewTest.java",
-                "public class NewTest { @org.junit.Test(timeout = 100) public void hangs() throws Exception { Thread.currentThread().join(); } }");
-        git("add", ".");
-        String out = CommandLineRun.of(project, "upgrade", "--base", "HEAD", "--tests", "--strict")
+        ShopProject shop = till(/* maven= */ false);
+        shop.write("src/test/java/NewTest.java", """
+                public class NewTest {
+                    @org.junit.Test(timeout = 100)
+                    public void hangs() throws Exception { Thread.currentThread().join(); }
+                }
+                """);
+        shop.sh("git add .");
+        String out = shop.postage("upgrade", "--base", "HEAD", "--tests", "--strict")
                 .ends(1)
                 .out();
         assertThat(out).contains("TillTest.adds", "1 fail", "NewTest.hangs: the test fails: ", "timed out after 100");
     }
 
-    private void commitTestsAndChangeTheCode() throws Exception {
-        write("src/main/java/Till.java", TILL.formatted(100));
-        write("src/test/java/TillTest.java", """
-                public class TillTest {
-                    @org.junit.Test public void adds() { Till.add(); }
-                    @org.junit.Test public void fails() { throw new Error(); }
-                }""");
-        git("add", ".");
-        git("commit", "--quiet", "--message", "Test a till");
-        write("src/main/java/Till.java", TILL.formatted(1000));
+    /** A project without scenarios, whose test costs more than at its commit. */
+    private ShopProject till(boolean maven) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(maven, "");
+        new TwoCommits(Map.of("src/main/java/Till.java", TILL, "src/test/java/TillTest.java", TILL_TEST))
+                .commitAndEdit(shop);
+        return shop;
     }
 
     @Test
