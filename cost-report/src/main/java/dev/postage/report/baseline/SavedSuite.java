@@ -2,10 +2,10 @@ package dev.postage.report.baseline;
 
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.MainResources;
-import dev.postage.report.cost.code.SavedCode;
-import dev.postage.report.cost.code.TestData;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.MainResources;
+import dev.postage.report.cost.code.changes.SavedCode;
+import dev.postage.report.cost.code.changes.TestInputs;
 import dev.postage.report.cost.suite.OutsideWork;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -274,7 +274,7 @@ public record SavedSuite(
 
     /** Whether the files and providers that a test takes its data from have changed. */
     public boolean hasOtherSources(TestCost test, SuiteCost suite) {
-        TestData.Sources now = suite.code().files().data().get(test.method());
+        TestInputs now = suite.code().files().data().get(test.method());
         return dataOf(test)
                 .map(saved -> saved.replace(FAILED, ""))
                 .filter(saved -> !saved.isEmpty() && now != null && now.differFrom(saved, code))

@@ -1,6 +1,6 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.code.changes.SavedCode;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.Fingerprint;

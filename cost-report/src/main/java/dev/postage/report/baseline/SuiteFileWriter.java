@@ -1,8 +1,8 @@
 package dev.postage.report.baseline;
 
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.MainResources;
-import dev.postage.report.cost.code.SavedMethod;
+import dev.postage.report.cost.code.changes.MainResources;
+import dev.postage.report.cost.code.changes.SavedMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ import static dev.postage.report.baseline.syntax.Escapes.escape;
 
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
-import dev.postage.report.cost.code.Inventory;
-import dev.postage.report.cost.code.MainResources;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.SavedCode;
-import dev.postage.report.cost.code.SavedMethod;
+import dev.postage.report.cost.code.changes.Inventory;
+import dev.postage.report.cost.code.changes.MainResources;
+import dev.postage.report.cost.code.changes.SavedCode;
+import dev.postage.report.cost.code.changes.SavedMethod;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.OutsideWork;
 import dev.postage.report.cost.suite.RowKind;

@@ -1,6 +1,6 @@
 package dev.postage.report.baseline;
 
-import dev.postage.report.cost.code.Renames;
+import dev.postage.report.cost.code.changes.Renames;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Counts;
 import java.util.HashMap;

@@ -4,10 +4,10 @@ import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.Spread;
-import dev.postage.report.cost.code.MainResources;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.SavedCode;
-import dev.postage.report.cost.code.TestData;
+import dev.postage.report.cost.code.changes.MainResources;
+import dev.postage.report.cost.code.changes.SavedCode;
+import dev.postage.report.cost.code.changes.TestInputs;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -145,7 +145,7 @@ final class SuiteUpdate {
         if (suite.code().files().isComplete()) {
             Optional<String> digest = Optional.ofNullable(
                             suite.code().files().data().get(test.method()))
-                    .map(TestData.Sources::digest);
+                    .map(TestInputs::digest);
             boolean cutShort = test.isFailing() && (action != Renewal.Action.KEEP || earlier.wasFailing(test));
             Optional<String> data = cutShort ? Optional.of(digest.orElse("") + SavedSuite.FAILED) : digest;
             details.computeIfPresent(key(test.method(), Phase.COLD), (name, known) -> known.withData(data));

@@ -18,7 +18,7 @@ import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.cost.code.BuiltCode;
+import dev.postage.report.cost.code.changes.BuiltCode;
 import dev.postage.report.document.AdviceFilter;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;

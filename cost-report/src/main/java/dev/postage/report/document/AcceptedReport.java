@@ -1,6 +1,6 @@
 package dev.postage.report.document;
 
-import dev.postage.report.cost.code.JarFamily;
+import dev.postage.report.cost.code.changes.JarFamily;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;

@@ -1,6 +1,6 @@
 package dev.postage.report.document;
 
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;

@@ -1,8 +1,8 @@
 package dev.postage.report.document;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.JarFamily;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.JarFamily;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.accept.AcceptLine;
 import java.util.Optional;

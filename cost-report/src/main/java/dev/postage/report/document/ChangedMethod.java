@@ -8,7 +8,7 @@ import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.waste.ChangedLineWaste;

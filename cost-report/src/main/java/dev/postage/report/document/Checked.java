@@ -2,7 +2,7 @@ package dev.postage.report.document;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.EditedGrowth;

@@ -27,7 +27,7 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MethodChange;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.cost.suite.RowKind;

@@ -5,7 +5,7 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Fingerprint;

@@ -7,7 +7,7 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.cost.suite.TestCost;

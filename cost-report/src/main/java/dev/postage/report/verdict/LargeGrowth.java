@@ -4,7 +4,7 @@ import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;
 import java.util.Optional;

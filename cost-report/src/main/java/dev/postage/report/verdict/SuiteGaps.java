@@ -1,8 +1,8 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.CodeDiff;
 import dev.postage.report.cost.suite.RowDetails;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.MethodKey;

@@ -7,7 +7,7 @@ import dev.postage.agent.counts.PointCounts;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
-import dev.postage.report.cost.code.ChangedMethods;
+import dev.postage.report.cost.code.changes.ChangedMethods;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.measure.suite.SuiteReader;
 import dev.postage.report.sample.Sources;

@@ -3,7 +3,7 @@ package dev.postage.report.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.code.changes.CodeDiff;
 import dev.postage.report.cost.suite.SuiteCost;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.GitShell;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.suites.CountedSuites;
-import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.sample.Sources;
 import dev.postage.report.verdict.LimitException;

@@ -2,7 +2,7 @@ package dev.postage.report.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.document.ChangedMethod.Totals;
 import dev.postage.report.document.text.ChangedMethodWords;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.tools.FileTree;
-import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -4,7 +4,7 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
-import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;

@@ -2,7 +2,7 @@ package dev.postage.report.compare.methods;
 
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;

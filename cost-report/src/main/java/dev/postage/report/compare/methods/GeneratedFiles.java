@@ -1,7 +1,7 @@
 package dev.postage.report.compare.methods;
 
-import dev.postage.report.cost.code.EditedMethod;
-import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.changes.EditedMethod;
+import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.classpath.SourceFiles;

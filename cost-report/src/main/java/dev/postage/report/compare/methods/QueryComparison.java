@@ -3,11 +3,12 @@ package dev.postage.report.compare.methods;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.ReadPath;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.cost.code.Edits;
-import dev.postage.report.cost.code.ItemCall;
-import dev.postage.report.cost.code.ItemCalls;
-import dev.postage.report.cost.code.LoopedReads;
-import dev.postage.report.cost.code.MainCode;
+import dev.postage.report.cost.code.changes.Edits;
+import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.ItemCall;
+import dev.postage.report.cost.code.loops.ItemCalls;
+import dev.postage.report.cost.code.loops.LoopedReads;
+import dev.postage.report.cost.code.loops.MainLoops;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.cost.waste.ItemWaste;
@@ -41,7 +42,7 @@ public final class QueryComparison {
     private static final String REMEDY_FOR_SCAN = "Let the database filter the rows.";
 
     private final List<ReadPath> paths;
-    private final MainCode code;
+    private final MainLoops loops;
     private final Edits edits;
     private final List<String> atBase;
     private final List<ItemCall> calls;
@@ -61,10 +62,10 @@ public final class QueryComparison {
         this.ran = (test, line) ->
                 rows.stream().filter(row -> row.method().equals(test)).anyMatch(row -> mayHaveRun(row, line));
         this.paths = paths;
-        this.code = code;
+        this.loops = new MainLoops(code);
         this.edits = edits;
         this.atBase = atBase;
-        this.calls = ItemCalls.in(paths, code);
+        this.calls = ItemCalls.in(paths, loops);
     }
 
     /**
@@ -116,8 +117,8 @@ public final class QueryComparison {
                                         Collections.frequency(now, subject) > Collections.frequency(atBase, subject)))
                 .toList();
         boolean anyEdited = unseen.stream().anyMatch(call -> editedMethod(call).isPresent());
-        LoopedReads later = new LoopedReads(code, calls);
-        LoopedReads earlier = anyEdited ? new LoopedReads(base.get(), calls) : later;
+        LoopedReads later = new LoopedReads(loops, calls);
+        LoopedReads earlier = anyEdited ? new LoopedReads(new MainLoops(base.get()), calls) : later;
         Map<ItemCall.Kind, List<LoopedReads.Reads>> lost = new EnumMap<>(ItemCall.Kind.class);
         List<QueryFinding> found = new ArrayList<>();
         for (ItemCall call : unseen) {
@@ -202,7 +203,7 @@ public final class QueryComparison {
         return paths.stream()
                 .filter(path -> Items.redact(MetricType.SQL_STATEMENTS.key(), path.statement())
                         .equals(statement))
-                .map(path -> ItemCalls.linesOf(path, code))
+                .map(path -> ItemCalls.linesOf(path, loops))
                 .filter(lines -> lines.stream().allMatch(line -> ran.test(test.method(), line)))
                 .flatMap(List::stream)
                 .reduce((outer, inner) -> isEdited(outer) && !isEdited(inner) ? outer : inner);

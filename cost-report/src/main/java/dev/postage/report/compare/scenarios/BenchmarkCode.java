@@ -1,8 +1,8 @@
 package dev.postage.report.compare.scenarios;
 
 import dev.postage.report.config.ConfiguredScenario;
-import dev.postage.report.cost.code.BuiltCode;
-import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.changes.BuiltCode;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.classpath.ClassFiles;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.postage.report.compare.scenarios;
 
+import dev.postage.report.cost.code.classes.ClassIndex;
 import dev.postage.report.launch.classpath.MethodCalls;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -19,13 +19,13 @@ import org.objectweb.asm.ClassReader;
  * from libraries are missed, so the result can order benchmarks, but cannot rule any out.
  */
 final class CallDistances {
-    private final Map<String, List<String>> parents = new HashMap<>();
-    private final Map<String, List<String>> children = new HashMap<>();
+    private final ClassIndex classes;
     private final Map<MethodKey, Set<MethodKey>> callers = new HashMap<>();
     private final Map<String, Integer> distances = new HashMap<>();
 
     /** @param classFiles the project's classes; unreadable ones are ignored */
     CallDistances(Collection<byte[]> classFiles, Collection<MethodKey> changed) {
+        classes = ClassIndex.of(classFiles.stream());
         classFiles.forEach(this::read);
         Map<MethodKey, Integer> found = new HashMap<>();
         changed.forEach(method -> found.put(method, 0));
@@ -45,8 +45,8 @@ final class CallDistances {
     /** The number of calls from {@code package.Class#method}, which may be inherited; empty if none were found. */
     OptionalInt from(String method) {
         String[] name = method.split("#", 2);
-        return related(name[0], parents).stream()
-                .map(type -> type + "#" + name[1])
+        return classes.ancestorsOf(internal(name[0])).stream()
+                .map(type -> binary(type) + "#" + name[1])
                 .filter(distances::containsKey)
                 .mapToInt(distances::get)
                 .min();
@@ -54,14 +54,16 @@ final class CallDistances {
 
     /** A call can name a supertype of the method's class, a subclass that inherits it, or an interface of that subclass. */
     private List<MethodKey> callersOf(MethodKey method) {
-        Set<String> owners = new HashSet<>(Set.of(method.className()));
+        String declaring = internal(method.className());
+        Set<String> owners = new HashSet<>(Set.of(declaring));
         if (!method.name().equals("<init>")) {
-            related(method.className(), children).forEach(type -> owners.addAll(related(type, parents)));
+            owners.addAll(classes.ancestorsOf(declaring));
+            classes.subtypesOf(declaring).forEach(type -> owners.addAll(classes.ancestorsOf(type)));
         }
         return owners.stream()
                 // nearly all code calls Object.toString or Function.apply
-                .filter(parents::containsKey)
-                .map(owner -> new MethodKey(owner, method.name(), method.descriptor()))
+                .filter(classes::has)
+                .map(owner -> new MethodKey(binary(owner), method.name(), method.descriptor()))
                 .flatMap(callee -> callers.getOrDefault(callee, Set.of()).stream())
                 .toList();
     }
@@ -74,30 +76,9 @@ final class CallDistances {
                 .toList();
     }
 
-    /** A class and all that the links lead to. */
-    private static Set<String> related(String type, Map<String, List<String>> links) {
-        Set<String> found = new HashSet<>();
-        Deque<String> pending = new ArrayDeque<>(List.of(type));
-        while (!pending.isEmpty()) {
-            String next = pending.remove();
-            if (found.add(next)) {
-                pending.addAll(links.getOrDefault(next, List.of()));
-            }
-        }
-        return found;
-    }
-
     private void read(byte[] classFile) {
         try {
-            ClassReader reader = new ClassReader(classFile);
-            String type = binary(reader.getClassName());
-            List<String> supertypes = new ArrayList<>(List.of(reader.getInterfaces()));
-            supertypes.add(String.valueOf(reader.getSuperName()));
-            supertypes.replaceAll(CallDistances::binary);
-            parents.put(type, supertypes);
-            supertypes.forEach(parent ->
-                    children.computeIfAbsent(parent, any -> new ArrayList<>()).add(type));
-            MethodCalls.forEach(reader, any -> true, this::addCall);
+            MethodCalls.forEach(new ClassReader(classFile), any -> true, this::addCall);
         } catch (RuntimeException unreadable) {
             // ASM does not validate its input, so damage may cause any exception
             return;
@@ -106,6 +87,10 @@ final class CallDistances {
 
     private void addCall(MethodKey caller, MethodKey callee) {
         callers.computeIfAbsent(callee, any -> new HashSet<>()).add(caller);
+    }
+
+    private static String internal(String binaryName) {
+        return binaryName.replace('.', '/');
     }
 
     private static String binary(String internalName) {

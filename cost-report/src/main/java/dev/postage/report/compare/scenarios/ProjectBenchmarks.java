@@ -12,7 +12,7 @@ import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.ConfiguredScenario;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.classpath.ClassFiles;

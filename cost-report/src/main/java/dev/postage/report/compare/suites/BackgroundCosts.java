@@ -1,8 +1,8 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.Edits;
-import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.Edits;
+import dev.postage.report.cost.code.changes.ProjectCode;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.SuiteCost;

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.builds.BuildResult;
-import dev.postage.report.cost.code.CompiledClass;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.SuiteReads;
 import dev.postage.report.measure.RunBudget;

@@ -3,7 +3,7 @@ package dev.postage.report.compare.suites;
 import dev.postage.report.compare.builds.Builds;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.git.Commit;
-import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;

@@ -1,6 +1,6 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.cost.code.HotPath;
+import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;

@@ -1,8 +1,8 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.EditedMethod;
-import dev.postage.report.cost.code.HotPath;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.EditedMethod;
+import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.HotMethod;

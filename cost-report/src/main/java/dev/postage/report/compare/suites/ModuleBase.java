@@ -1,10 +1,10 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.Renames;
-import dev.postage.report.cost.code.RewrittenTests;
-import dev.postage.report.cost.code.TestCodeUse;
+import dev.postage.report.cost.code.changes.Renames;
+import dev.postage.report.cost.code.classes.MethodCode;
+import dev.postage.report.cost.code.tests.RewrittenTests;
+import dev.postage.report.cost.code.tests.TestCodeUse;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.verdict.cause.BaseCommit;

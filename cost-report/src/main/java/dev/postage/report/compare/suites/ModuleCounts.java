@@ -1,7 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.tools.FileTree;
-import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.changes.ProjectCode;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.measure.suite.BuildFolders;

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.sides.Findings;
-import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.text.PlainText;

@@ -1,8 +1,8 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.ProjectFiles;
+import dev.postage.report.cost.code.changes.ProjectFiles;
+import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;

@@ -3,11 +3,12 @@ package dev.postage.report.compare.suites;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.compare.builds.BuildResult;
-import dev.postage.report.cost.code.BuiltCode;
-import dev.postage.report.cost.code.ItemCall;
-import dev.postage.report.cost.code.ItemCalls;
-import dev.postage.report.cost.code.MainCode;
-import dev.postage.report.cost.code.TestCodeUse;
+import dev.postage.report.cost.code.changes.BuiltCode;
+import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.ItemCall;
+import dev.postage.report.cost.code.loops.ItemCalls;
+import dev.postage.report.cost.code.loops.MainLoops;
+import dev.postage.report.cost.code.tests.TestCodeUse;
 import dev.postage.report.cost.suite.SuiteCost;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +69,7 @@ public record SavedSuites(
                 TestCodeUse.of(
                         counted.suites().values().stream().map(SuiteCost::code).toList()),
                 SavedMethodCosts.of(counted.suites()),
-                ItemCall.traces(ItemCalls.in(counted.reads().paths(), MainCode.of(counted.classes()))),
+                ItemCall.traces(ItemCalls.in(counted.reads().paths(), new MainLoops(MainCode.of(counted.classes())))),
                 counted.build().adjustments().notes());
     }
 

@@ -2,8 +2,8 @@ package dev.postage.report.compare.suites;
 
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.compare.sides.Findings;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.Account;

@@ -2,9 +2,9 @@ package dev.postage.report.cost.suite;
 
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.cost.code.EditedMethod;
-import dev.postage.report.cost.code.LogArguments;
+import dev.postage.report.cost.code.changes.EditedMethod;
+import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.LogArguments;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

@@ -1,7 +1,7 @@
 package dev.postage.report.cost.suite;
 
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.report.cost.code.LazyInitialisers;
+import dev.postage.report.cost.code.classes.LazyInitialisers;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.MeteredCode.Entry;

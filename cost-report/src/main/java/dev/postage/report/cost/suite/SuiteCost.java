@@ -5,7 +5,7 @@ import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.changes.ProjectCode;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;

@@ -2,9 +2,9 @@ package dev.postage.report.cost.waste;
 
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.report.cost.code.EditedMethod;
-import dev.postage.report.cost.code.ListSearches;
-import dev.postage.report.cost.code.Loops;
+import dev.postage.report.cost.code.changes.EditedMethod;
+import dev.postage.report.cost.code.loops.ListSearches;
+import dev.postage.report.cost.code.loops.Loops;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

@@ -1,6 +1,6 @@
 package dev.postage.report.cost.waste;
 
-import dev.postage.report.cost.code.ItemCall;
+import dev.postage.report.cost.code.loops.ItemCall;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.runs.Counts;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.postage.report.cost.waste;
 
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.report.cost.code.LogArguments;
+import dev.postage.report.cost.code.classes.LogArguments;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;

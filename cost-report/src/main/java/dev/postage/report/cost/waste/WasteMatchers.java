@@ -2,8 +2,8 @@ package dev.postage.report.cost.waste;
 
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.library.Scaffolding;
-import dev.postage.report.cost.code.LogArguments;
-import dev.postage.report.cost.code.Loops;
+import dev.postage.report.cost.code.classes.LogArguments;
+import dev.postage.report.cost.code.loops.Loops;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

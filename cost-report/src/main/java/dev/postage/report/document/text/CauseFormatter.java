@@ -1,6 +1,6 @@
 package dev.postage.report.document.text;
 
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.TestSuite;

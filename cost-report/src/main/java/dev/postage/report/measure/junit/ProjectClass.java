@@ -1,6 +1,6 @@
 package dev.postage.report.measure.junit;
 
-import dev.postage.report.cost.code.ProjectDigester;
+import dev.postage.report.cost.code.classes.ProjectDigester;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

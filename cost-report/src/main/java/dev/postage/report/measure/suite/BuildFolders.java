@@ -3,9 +3,10 @@ package dev.postage.report.measure.suite;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.cost.code.ProjectDigester;
-import dev.postage.report.cost.code.TestData;
+import dev.postage.report.cost.code.changes.TestInputs;
+import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.ProjectDigester;
+import dev.postage.report.cost.code.tests.TestData;
 import dev.postage.report.runs.MethodKey;
 import java.io.File;
 import java.io.IOException;
@@ -146,8 +147,8 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
      * The data of each of these tests that has any. An older baseline only covers the default folders. That must not
      * make a test look edited, which would excuse its growth.
      */
-    Map<MethodKey, TestData.Sources> sources(TestData data, Set<MethodKey> tests) throws IOException {
-        Map<MethodKey, TestData.Sources> sources = new HashMap<>();
+    Map<MethodKey, TestInputs> sources(TestData data, Set<MethodKey> tests) throws IOException {
+        Map<MethodKey, TestInputs> sources = new HashMap<>();
         tests.forEach(test -> data.of(test).ifPresent(found -> sources.put(test, found)));
         BuildFolders usual = new BuildFolders(module, output);
         if (!sources.isEmpty() && !usual.testFolders().equals(testFolders())) {

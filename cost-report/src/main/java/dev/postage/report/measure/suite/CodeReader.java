@@ -9,13 +9,14 @@ import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.ThreadCounts;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.cost.code.MainResources;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.ProjectCode;
-import dev.postage.report.cost.code.ProjectDigester;
-import dev.postage.report.cost.code.ProjectFiles;
-import dev.postage.report.cost.code.TestData;
+import dev.postage.report.cost.code.changes.MainResources;
+import dev.postage.report.cost.code.changes.ProjectCode;
+import dev.postage.report.cost.code.changes.ProjectFiles;
+import dev.postage.report.cost.code.changes.TestInputs;
+import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.MethodCode;
+import dev.postage.report.cost.code.classes.ProjectDigester;
+import dev.postage.report.cost.code.tests.TestData;
 import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.CountsDecoder;
@@ -171,7 +172,7 @@ final class CodeReader {
     private ProjectFiles files(Set<BuildFolders> builds, Set<MethodKey> rows) throws IOException {
         List<CompiledClass> built = new ArrayList<>();
         Set<MethodKey> providers = new HashSet<>();
-        Map<MethodKey, TestData.Sources> data = new HashMap<>();
+        Map<MethodKey, TestInputs> data = new HashMap<>();
         for (BuildFolders build : builds) {
             List<CompiledClass> tests = build.classes(true, classes);
             built.addAll(build.classes(false, classes));

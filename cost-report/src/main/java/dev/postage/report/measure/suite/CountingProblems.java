@@ -3,7 +3,7 @@ package dev.postage.report.measure.suite;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.UncountedCode;
-import dev.postage.report.cost.code.ProjectFiles;
+import dev.postage.report.cost.code.changes.ProjectFiles;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.CountsDecoder;
 import dev.postage.report.runs.Coverage;

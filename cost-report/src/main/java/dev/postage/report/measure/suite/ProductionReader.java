@@ -6,7 +6,7 @@ import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.suite.RowDetails;
 import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.cost.suite.TestCost;

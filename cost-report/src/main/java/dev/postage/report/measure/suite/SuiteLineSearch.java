@@ -1,9 +1,10 @@
 package dev.postage.report.measure.suite;
 
-import dev.postage.report.cost.code.BuiltCode;
-import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.cost.code.ItemCalls;
-import dev.postage.report.cost.code.MainCode;
+import dev.postage.report.cost.code.changes.BuiltCode;
+import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.ItemCalls;
+import dev.postage.report.cost.code.loops.MainLoops;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -95,7 +96,8 @@ public record SuiteLineSearch(
     /** The calls for each item, the reads first. Each loop is listed once. */
     private Stream<Waste> loops(SuiteCost suite) {
         Set<List<Object>> seen = new HashSet<>();
-        return ItemCalls.in(suite.reads().paths(), new MainCode(suite.code().files().loaded().stream())).stream()
+        MainCode code = new MainCode(suite.code().files().loaded().stream());
+        return ItemCalls.in(suite.reads().paths(), new MainLoops(code)).stream()
                 .sorted(Comparator.comparing(call -> !call.reads()))
                 .map(ItemWaste::of)
                 .filter(waste -> !search.isMarked(waste) && noAdvice.stream().noneMatch(waste::isAt))

@@ -10,7 +10,7 @@ import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.changes.ProjectCode;
 import dev.postage.report.cost.suite.OutsideWork;
 import dev.postage.report.cost.suite.ProcessCost;
 import dev.postage.report.cost.suite.SuiteCost;

@@ -2,10 +2,10 @@ package dev.postage.report.verdict.account;
 
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.CodeDiff;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.CodeDiff;
+import dev.postage.report.cost.code.changes.ProjectCode;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;

@@ -1,8 +1,8 @@
 package dev.postage.report.verdict.account;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.code.ChangedMethods;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.ChangedMethods;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;

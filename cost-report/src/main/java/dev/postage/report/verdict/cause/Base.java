@@ -1,6 +1,6 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
 import java.util.List;

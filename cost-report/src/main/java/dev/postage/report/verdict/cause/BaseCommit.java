@@ -1,7 +1,7 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.cost.code.EditedMethod;
-import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.code.changes.EditedMethod;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;

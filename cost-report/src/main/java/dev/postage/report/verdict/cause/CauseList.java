@@ -1,7 +1,7 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.JarFamily;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.JarFamily;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.change.OwnGrowth;

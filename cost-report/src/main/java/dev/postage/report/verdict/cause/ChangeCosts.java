@@ -1,8 +1,8 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.EditedMethod;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;

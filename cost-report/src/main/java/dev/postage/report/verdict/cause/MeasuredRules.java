@@ -2,7 +2,7 @@ package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

@@ -2,7 +2,7 @@ package dev.postage.report.verdict.cause;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;

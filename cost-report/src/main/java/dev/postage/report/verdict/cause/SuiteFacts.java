@@ -1,6 +1,6 @@
 package dev.postage.report.verdict.cause;
 
-import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.change.OwnGrowth;

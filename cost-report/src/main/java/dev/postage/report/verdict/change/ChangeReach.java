@@ -1,10 +1,10 @@
 package dev.postage.report.verdict.change;
 
 import dev.postage.report.cost.SystemWork;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.ProjectCode;
-import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.ProjectCode;
+import dev.postage.report.cost.code.changes.SavedCode;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;

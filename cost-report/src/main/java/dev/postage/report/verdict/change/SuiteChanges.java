@@ -1,10 +1,10 @@
 package dev.postage.report.verdict.change;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.code.ChangedMethods;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.CodeDiff;
-import dev.postage.report.cost.code.MethodCode;
+import dev.postage.report.cost.code.changes.ChangedMethods;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.CodeDiff;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;

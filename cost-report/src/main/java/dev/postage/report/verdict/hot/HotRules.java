@@ -5,7 +5,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.Limit;

@@ -3,7 +3,7 @@ package dev.postage.report.verdict.hot;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.HotPath;
+import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

@@ -1,6 +1,6 @@
 package dev.postage.report.verdict.hot;
 
-import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Severity;

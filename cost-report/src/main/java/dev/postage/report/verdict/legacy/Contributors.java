@@ -1,6 +1,6 @@
 package dev.postage.report.verdict.legacy;
 
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.postage.report.verdict.legacy;
 
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.change.ChangeReach;

@@ -9,8 +9,8 @@ import static dev.postage.report.verdict.legacy.LegacyThresholds.SIMILAR_WORK_FA
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.MethodCode;
-import dev.postage.report.cost.code.SavedCode;
+import dev.postage.report.cost.code.changes.SavedCode;
+import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

@@ -3,7 +3,7 @@ package dev.postage.report.verdict.legacy;
 import static dev.postage.report.verdict.legacy.Finding.blameIf;
 import static dev.postage.report.verdict.legacy.Finding.waiveIf;
 
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.change.GrowthSize;

@@ -1,6 +1,6 @@
 package dev.postage.report.verdict.legacy;
 
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.Collection;

@@ -9,7 +9,7 @@ import static dev.postage.report.verdict.legacy.LegacyThresholds.UNLINKED_GROWTH
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;

@@ -1,8 +1,8 @@
 package dev.postage.report.verdict.legacy;
 
 import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.JarFamily;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.JarFamily;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.change.OwnGrowth;

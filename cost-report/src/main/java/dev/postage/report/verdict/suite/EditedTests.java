@@ -2,8 +2,8 @@ package dev.postage.report.verdict.suite;
 
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.RowKind;

@@ -2,7 +2,7 @@ package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.PlatformChange;

@@ -1,7 +1,7 @@
 package dev.postage.report.verdict.suite;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

@@ -6,7 +6,7 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.cost.code.CodeDiff;
+import dev.postage.report.cost.code.changes.CodeDiff;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Fingerprint;

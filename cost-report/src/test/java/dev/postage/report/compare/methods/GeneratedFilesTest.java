@@ -2,8 +2,8 @@ package dev.postage.report.compare.methods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.cost.code.BuiltCode;
-import dev.postage.report.cost.code.Edits;
+import dev.postage.report.cost.code.changes.BuiltCode;
+import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.launch.classpath.SourceFiles;
 import dev.postage.report.sample.SampleSuite;

@@ -3,12 +3,13 @@ package dev.postage.report.compare.methods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.ReadPath;
-import dev.postage.report.cost.code.BuiltCode;
-import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.cost.code.Edits;
-import dev.postage.report.cost.code.ItemCall;
-import dev.postage.report.cost.code.ItemCalls;
-import dev.postage.report.cost.code.MainCode;
+import dev.postage.report.cost.code.changes.BuiltCode;
+import dev.postage.report.cost.code.changes.Edits;
+import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.ItemCall;
+import dev.postage.report.cost.code.loops.ItemCalls;
+import dev.postage.report.cost.code.loops.MainLoops;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.TestSuite;
@@ -219,7 +220,7 @@ final class QueryComparisonTest {
                 List.of(),
                 now.code(),
                 editsOf(base, now),
-                ItemCall.traces(ItemCalls.in(seenAtBase, base.code())));
+                ItemCall.traces(ItemCalls.in(seenAtBase, new MainLoops(base.code()))));
     }
 
     @SuppressWarnings("unchecked") // the cases return consumers of their ids

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
-import dev.postage.report.cost.code.BuiltCode;
-import dev.postage.report.cost.code.CompiledClass;
-import dev.postage.report.cost.code.ProjectCode;
+import dev.postage.report.cost.code.changes.BuiltCode;
+import dev.postage.report.cost.code.changes.ProjectCode;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.SuiteCost;

@@ -12,7 +12,7 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;
-import dev.postage.report.cost.code.HotPath;
+import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.Account;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.report.cost.code.CodeChange;
-import dev.postage.report.cost.code.EditedMethod;
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

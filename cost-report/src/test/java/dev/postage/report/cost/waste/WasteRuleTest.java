@@ -3,7 +3,7 @@ package dev.postage.report.cost.waste;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.report.cost.code.ListSearches;
+import dev.postage.report.cost.code.loops.ListSearches;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.runs.CallTree;

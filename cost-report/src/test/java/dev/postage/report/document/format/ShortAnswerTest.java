@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.DocumentException;

@@ -2,8 +2,8 @@ package dev.postage.report.measure.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.cost.code.SavedCode;
-import dev.postage.report.cost.code.TestData;
+import dev.postage.report.cost.code.changes.SavedCode;
+import dev.postage.report.cost.code.changes.TestInputs;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.sample.Sources;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class BuildFoldersTest {
         assertThat(sources(build).differFrom(older, SavedCode.NONE)).isTrue();
     }
 
-    private static TestData.Sources sources(BuildFolders build) throws IOException {
+    private static TestInputs sources(BuildFolders build) throws IOException {
         return build.sources(build.testData(build.classes(true)), Set.of(TEST)).get(TEST);
     }
 }

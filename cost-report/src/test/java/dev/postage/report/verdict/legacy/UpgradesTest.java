@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.sample.SampleSuite;

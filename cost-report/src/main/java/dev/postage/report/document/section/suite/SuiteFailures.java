@@ -2,7 +2,7 @@ package dev.postage.report.document.section.suite;
 
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.code.CodeChange;
+import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;

@@ -1,6 +1,6 @@
 package dev.postage.report.document.section.suite;
 
-import dev.postage.report.cost.code.JarFamily;
+import dev.postage.report.cost.code.changes.JarFamily;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.TestSuite.Cause;
 import dev.postage.report.document.layout.Block;

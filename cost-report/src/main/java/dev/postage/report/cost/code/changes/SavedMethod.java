@@ -1,0 +1,81 @@
+package dev.postage.report.cost.code.changes;
+
+import dev.postage.report.cost.code.classes.Digest;
+import dev.postage.report.cost.code.classes.MethodCode;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.SourceNames;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * What a baseline keeps of a {@link MethodCode}. Of the tests' own methods it keeps only the name and the digest.
+ *
+ * @param name its {@linkplain SourceNames stable} name; overloads share it
+ * @param overload as in {@link SavedCode#overload}. It gives the method a place in the file, and is never compared
+ * @param exact the digest of its {@link MethodCode.Exact}; empty for test code, and if an earlier release saved it
+ * @param lines the tokens of its lines, one after the other
+ * @param calls the tokens of its calls and allocations, one after the other
+ * @param cost what it cost in all tests together; empty if only some tests ran. It includes the callees if it has the
+ *     number of calls, which it never has before baseline version 8
+ */
+public record SavedMethod(
+        String name, String overload, String digest, String exact, String lines, String calls, Optional<Counts> cost) {
+    static final Comparator<SavedMethod> ORDER = Comparator.comparing(SavedMethod::name)
+            .thenComparing(SavedMethod::digest)
+            .thenComparing(SavedMethod::exact);
+
+    public SavedMethod {
+        // these repeat across a baseline's many thousand methods
+        name = SourceNames.stable(name).intern(); // older baselines have AspectJ's numbers
+        digest = digest.intern();
+        lines = lines.intern();
+        calls = calls.intern();
+    }
+
+    static SavedMethod of(MethodCode method, String overload, Optional<Counts> cost) {
+        String name = SourceNames.stable(method.key().name());
+        String exact = method.exact().map(MethodCode.Exact::digest).orElse("");
+        if (method.ofTests() || method.lines().isEmpty()) {
+            return new SavedMethod(
+                    name,
+                    overload,
+                    method.digest(),
+                    exact,
+                    "",
+                    "",
+                    cost.filter(any -> name.equals(MethodCode.LIBRARY)));
+        }
+        String lines = String.join("", method.lineTokens());
+        return new SavedMethod(name, overload, method.digest(), exact, lines, String.join("", method.calls()), cost);
+    }
+
+    /** A method of which only the name and the digest are known. */
+    public static SavedMethod outline(String name, String overload, String digest) {
+        return new SavedMethod(name, overload, digest, "", "", "", Optional.empty());
+    }
+
+    /** Whether it was saved by a run of only some tests, so that the entries of the others may predate it. */
+    boolean isProvisional() {
+        return !lines.isEmpty() && cost.isEmpty();
+    }
+
+    boolean hasNameOf(MethodCode method) {
+        return name.equals(SourceNames.stable(method.key().name()));
+    }
+
+    List<String> lineTokens() {
+        return tokens(lines);
+    }
+
+    List<String> callTokens() {
+        return tokens(calls);
+    }
+
+    private static List<String> tokens(String text) {
+        return IntStream.range(0, text.length() / Digest.TOKEN)
+                .mapToObj(index -> text.substring(index * Digest.TOKEN, (index + 1) * Digest.TOKEN))
+                .toList();
+    }
+}

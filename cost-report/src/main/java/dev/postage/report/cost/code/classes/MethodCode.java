@@ -1,0 +1,105 @@
+package dev.postage.report.cost.code.classes;
+
+import dev.postage.report.runs.MethodKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A method of the project as it is now. Pseudo-methods such as {@link #DECLARATION} let other code be compared in the same way.
+ *
+ * @param key its names in the class file
+ * @param sourceFile the file name without folders; empty if the class has no debug information
+ * @param ofTests whether it is compiled from the project's tests
+ * @param digest of its descriptor, annotations and instructions
+ * @param lines its source lines in ascending order
+ * @param staticsRead the binary names of the classes whose static fields it reads
+ * @param classesUsed the binary names of the classes that its instructions name
+ * @param expectsException whether it is a test that passes by throwing
+ * @param exact empty for test code and the coarser pseudo-methods
+ */
+public record MethodCode(
+        MethodKey key,
+        String sourceFile,
+        boolean ofTests,
+        String digest,
+        List<SourceLine> lines,
+        Set<String> staticsRead,
+        Set<String> classesUsed,
+        boolean expectsException,
+        Optional<Exact> exact) {
+
+    /** The name of the pseudo-method for a class's supertypes, fields and annotations. */
+    public static final String DECLARATION = "<class>";
+
+    /** The name of the pseudo-method for all that a class declares, including the signatures and annotations of its members. */
+    public static final String MEMBERS = "<members>";
+
+    /** The name of the pseudo-method for everything but debug information in a top-level class and its nested classes. */
+    public static final String FILE = "<file>";
+
+    /** The name of the pseudo-method for a whole jar. Its class is the jar's name without a version, its descriptor the file name. */
+    public static final String LIBRARY = "<jar>";
+
+    /**
+     * The instructions of one line.
+     *
+     * @param number from 1; 0 stands for a whole method without debug information
+     * @param token a short digest of the instructions
+     * @param calls the tokens of the methods that it calls and the types that it allocates, except for trivial calls
+     */
+    public record SourceLine(int number, String token, Set<String> calls) {}
+
+    /**
+     * Covers the same edits as {@link #MEMBERS} and {@link #FILE}, but for one member, so that two branches can edit the same class.
+     *
+     * @param digest of everything but debug information
+     * @param exposed whether other classes or frameworks can see the member
+     */
+    public record Exact(String digest, boolean exposed) {}
+
+    /** A jar whose class files have this checksum. */
+    public static MethodCode library(String fileName, long checksum) {
+        String artifact = fileName.replaceFirst("-[0-9].*\\.jar$", ".jar");
+        return withoutCode(new MethodKey(artifact, LIBRARY, fileName), "", false, new Digest().add(checksum));
+    }
+
+    static MethodCode withoutCode(MethodKey key, String sourceFile, boolean ofTests, Digest digest) {
+        return new MethodCode(
+                key, sourceFile, ofTests, digest.hex(), List.of(), Set.of(), Set.of(), false, Optional.empty());
+    }
+
+    MethodCode with(Exact whole) {
+        return new MethodCode(
+                key,
+                sourceFile,
+                ofTests,
+                digest,
+                lines,
+                staticsRead,
+                classesUsed,
+                expectsException,
+                Optional.of(whole));
+    }
+
+    /** Whether it is a digest of a whole class, which only the baselines of earlier releases have. */
+    public boolean isCoarse() {
+        return key.name().equals(FILE)
+                || (key.name().equals(MEMBERS) && !key.className().endsWith(ProjectDigester.PACKAGE_INFO));
+    }
+
+    /** The tokens of its lines, in their order. */
+    public List<String> lineTokens() {
+        return lines.stream().map(SourceLine::token).toList();
+    }
+
+    /** The tokens of all its calls and allocations, sorted. */
+    public List<String> calls() {
+        return lines.stream().flatMap(line -> line.calls().stream()).sorted().toList();
+    }
+
+    /** Whether it probably calls this method by its own class's name. Tokens are short, so two calls may look alike. */
+    public boolean calls(MethodKey method) {
+        return calls().contains(MethodDigester.tokenOfCall(method));
+    }
+}
