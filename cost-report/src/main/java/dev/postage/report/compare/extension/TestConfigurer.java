@@ -72,6 +72,11 @@ public final class TestConfigurer implements MojoExecutionListener {
         if (Exchange.isSet("shard")) {
             new ShardClasses().applyTo(parameters);
         }
+        // with or without the agent, a test must meet the state that the same tests have left
+        if (Exchange.setting("tests").contains("ordinary")
+                && parameters.get("runOrder").matches("(?i)random|hourly")) {
+            parameters.set("runOrder", "alphabetical");
+        }
         reportEveryTest(parameters, reports);
         reportTestClasses(module, parameters);
         Exchange.report(module, "reports", reports);

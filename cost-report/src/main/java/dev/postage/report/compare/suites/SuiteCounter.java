@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +24,21 @@ import java.util.stream.Stream;
  * regression. So are the tests that the build has retried, and those whose counts were lost.
  */
 public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
+    private static final String CHECKING = "checking the failed tests of";
 
-    /** @param counts the folders that have counts files, by module */
-    private record Run(TestOutcomes outcomes, Map<String, Path> counts) {
-        static final Run NONE = new Run(new TestOutcomes(Set.of(), Set.of(), Set.of(), Map.of()), Map.of());
+    /**
+     * @param counts the folders that have counts files, by module
+     * @param broken the modules that did not finish
+     */
+    private record Run(TestOutcomes outcomes, Map<String, Path> counts, Set<String> broken) {
+        static final Run NONE = new Run(new TestOutcomes(Set.of(), Set.of(), Set.of(), Map.of()), Map.of(), Set.of());
+
+        static Run of(BuildResult result) throws IOException {
+            return new Run(
+                    TestOutcomes.of(result),
+                    result.writtenCounts(),
+                    result.failures().keySet());
+        }
     }
 
     /**
@@ -47,9 +59,9 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
                         List.of(), Set.of(), agent(/* longTimeouts= */ false, /* skipsFailures= */ false)));
         TestOutcomes outcomes = TestOutcomes.of(first);
         Set<ReportedTest> failed = outcomes.failures().keySet();
-        TestOutcomes plain = again("checking the failed tests of", first, failed, Optional.empty())
-                .outcomes();
-        ModuleSuites counts = new ModuleSuites(first, outcomes, breakdowns(first));
+        Run uncounted = withoutAgent(first, outcomes);
+        TestOutcomes plain = uncounted.outcomes();
+        ModuleSuites counts = new ModuleSuites(first, outcomes, troubles(first, uncounted));
         Map<ReportedTest, TestStatus> statuses = new LinkedHashMap<>();
         failed.forEach(test -> statuses.put(test, plain.passes(test) ? TestStatus.CUT_SHORT : TestStatus.FAILING));
         counts.find(Reconciliation::withFailedAttempts).forEach(test -> statuses.put(test, TestStatus.RETRIED));
@@ -155,25 +167,37 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
             // the build reaches a test only through another class, such as a suite
             result = builds.run(step, commit, TestSelection.ordinary(modules, Set.of(), agent));
         }
-        return new Run(TestOutcomes.of(result), result.writtenCounts());
+        return Run.of(result);
     }
 
-    /** A module whose test JVM broke down runs again without the agent, to see whose fault that is. */
-    private Map<String, Trouble> breakdowns(BuildResult first)
+    /**
+     * Runs tests without the agent, to see whose fault the failures are. The failed classes alone can confirm a failure
+     * but not clear it, because another test, even of another module, may leave behind the state that causes it.
+     */
+    private Run withoutAgent(BuildResult first, TestOutcomes outcomes)
             throws LaunchException, IOException, InterruptedException {
-        List<Path> crashed = first.folders(first.failures().keySet().stream()
+        Set<ReportedTest> failed = outcomes.failures().keySet();
+        List<String> crashed = first.failures().keySet().stream()
                 .filter(module -> first.failures().get(module).inTests())
-                .toList());
-        Map<String, BuildResult.Failure> plain = crashed.isEmpty()
-                ? Map.of()
-                : builds.run(
-                                "checking the failed tests of",
-                                commit,
-                                TestSelection.ordinary(crashed, Set.of(), Optional.empty()))
-                        .failures();
+                .toList();
+        // a timeout is usually the agent's fault, so running its class first would only add a build
+        if (crashed.isEmpty() && outcomes.timedOut().isEmpty()) {
+            Run alone = again(CHECKING, first, failed, Optional.empty());
+            if (failed.stream().noneMatch(alone.outcomes()::passes)
+                    || outcomes.ran().allMatch(alone.outcomes()::hasClassOf)) {
+                return alone;
+            }
+        }
+        List<Path> modules = first.folders(Stream.concat(outcomes.ran().map(ReportedTest::module), crashed.stream())
+                .collect(Collectors.toSet()));
+        return Run.of(builds.run(CHECKING, commit, TestSelection.ordinary(modules, Set.of(), Optional.empty())));
+    }
+
+    private static Map<String, Trouble> troubles(BuildResult first, Run plain) {
         Map<String, Trouble> troubles = new LinkedHashMap<>();
         first.failures()
-                .forEach((module, failure) -> troubles.put(module, Trouble.of(failure, plain.containsKey(module))));
+                .forEach((module, failure) ->
+                        troubles.put(module, Trouble.of(failure, plain.broken().contains(module))));
         return troubles;
     }
 }

@@ -63,7 +63,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     /**
      * @param script has the {@link ScriptedCode} as {@code change}, and the {@link ScriptedTest}s of the runs {@code
      *     base}, {@code now} and {@code mixed}. Further runs repeat those, unless there is an entry such as {@code now
-     *     again}, {@code now narrow} for some classes only, or {@code now plain}. A run may also be {@code crash}.
+     *     again}, {@code now narrow} for some classes only, {@code now plain} without the agent, or
+     *     {@code now alone} for both. A run may also be {@code crash}.
      *     {@code jar} names a file on the class path. With {@code outside}, the counts have a total for each method and
      *     thread, which includes that many instructions outside the tests. {@code module} renames the module after the
      *     base, and {@code broken} lists the commits at which a second module does not compile. With {@code cached}, the
@@ -255,7 +256,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         String again = tested.add(commit) ? "" : " again";
         String kind =
                 selection.agent().isEmpty() ? " plain" : selection.classes().isEmpty() ? again : " narrow";
-        return Stream.of(kind, again, "")
+        boolean alone = selection.agent().isEmpty() && !selection.classes().isEmpty();
+        return Stream.of(alone ? " alone" : kind, kind, again, "")
                 .flatMap(suffix -> Stream.ofNullable(script.get(commit.name() + suffix)))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("the script has no run of " + commit.name()));

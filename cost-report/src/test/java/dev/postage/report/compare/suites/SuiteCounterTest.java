@@ -27,9 +27,9 @@ final class SuiteCounterTest {
         a=9         |           |             |           | 9 | false |
         a skipped   |           |             |           |   | false |
         a=5 fails   | a fails   |             | FAILING   | 5 | false | now plain(a)
-        a=5 fails   | a         | a=9         | RECOUNTED | 9 | true  | now plain(a), now(a)
-        a=5 hangs   | a         | a=9         | RECOUNTED | 9 | false | now plain(a), now(a)
-        a=5 hangs   | a         | a=7 hangs   | CUT_SHORT | 5 | false | now plain(a), now(a)
+        a=5 fails   | a         | a=9         | RECOUNTED | 9 | true  | now plain(a), now plain(a b), now(a)
+        a=5 hangs   | a         | a=9         | RECOUNTED | 9 | false | now plain(a b), now(a)
+        a=5 hangs   | a         | a=7 hangs   | CUT_SHORT | 5 | false | now plain(a b), now(a)
         a=5 fails   | a skipped |             | FAILING   | 5 | false | now plain(a)
         a=5 retried |           | a=9         | RECOUNTED | 9 | true  | now(a)
         a=5 retried |           | a=5 retried | MISSING   |   | true  | now(a)
@@ -52,6 +52,38 @@ final class SuiteCounterTest {
                         Stream.of(instructions, 1L).filter(Objects::nonNull).toList());
         assertThat(counted.flaky()).isEqualTo(flaky);
         assertThat(String.join(", ", builds.runs)).isEqualTo("now(a b)" + (runs == null ? "" : ", " + runs));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        fails | now(a b), now plain(a), now plain(a b)
+        hangs | now(a b), now plain(a b)
+        """)
+    void aTestThatPassesOnlyAloneIsFailing(String end, String runs) throws Exception {
+        ScriptedBuilds builds = new ScriptedBuilds(
+                folder, Map.of("now", "a=5 " + end + "; b=1", "now alone", "a=5", "now narrow", "a=5"));
+
+        assertThat(builds.counter(ScriptedBuilds.NOW).count().failing())
+                .containsExactly(new ReportedTest("", "A", "runs"));
+        assertThat(String.join(", ", builds.runs)).isEqualTo(runs);
+    }
+
+    @Test
+    void theOnlyClassRunsOnceWithoutTheAgent() throws Exception {
+        ScriptedBuilds builds = new ScriptedBuilds(folder, Map.of("now", "a=5 fails", "now plain", "a"));
+
+        assertThat(builds.counter(ScriptedBuilds.NOW).count().statuses()).containsValue(TestStatus.CUT_SHORT);
+        assertThat(builds.runs).containsExactly("now(a)", "now plain(a)", "now(a)");
+    }
+
+    @Test
+    void theTestsOfOtherModulesRunTooBeforeAFailureIsCleared() throws Exception {
+        ScriptedBuilds other = new ScriptedBuilds(folder, Map.of("name", "lib", "now", "b=1"));
+        ScriptedBuilds builds =
+                new ScriptedBuilds(folder, Map.of("now", "a=5 fails", "now alone", "a=5")).beside(other);
+
+        assertThat(builds.counter(ScriptedBuilds.NOW).count().failing()).hasSize(1);
+        assertThat(other.runs).containsExactly("now(b)", "now plain(b)");
     }
 
     @Test
