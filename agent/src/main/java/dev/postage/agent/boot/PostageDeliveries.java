@@ -139,12 +139,7 @@ public final class PostageDeliveries {
     /** Called when a test returns or throws. */
     public static void testEnds(boolean thrown) {
         PostageThread state = PostageInside.here();
-        PostageExecution test = state.primary().currentInvocation;
-        if (state.primaryCounters != null && test != null && test.overflow != null) {
-            // the stack was too full for the call that should have ended the muting
-            state = state.primaryCounters;
-            PostageThreads.resume(state);
-        }
+        state = PostageThreads.recover(state, state.primary().currentInvocation);
         if (state.primaryCounters == null) {
             leaves(state, thrown);
         }

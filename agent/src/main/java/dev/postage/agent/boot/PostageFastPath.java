@@ -212,11 +212,12 @@ public final class PostageFastPath {
             charge(meter);
         }
 
+        meter.startCharging(caller + 1, row);
+
+        // no calls from here on: a stack overflow would leave the row's depth without its frame
         int outermost = meter.cells[row + DEPTH]++ == 0 ? 1 : 0;
         meter.cells[row + counted] += outermost;
-
         meter.stack[caller + 1] = row << FLAG_BITS | flags | outermost * OUTERMOST;
-        meter.startCharging(caller + 1, row);
         meter.top = caller + 1;
 
         return true;

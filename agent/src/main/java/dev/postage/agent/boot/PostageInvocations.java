@@ -125,6 +125,9 @@ public final class PostageInvocations {
             for (PostageExecution each = state.currentInvocation; each != null; each = each.around) {
                 each.overflow = thrown;
             }
+            if (state.setUp != null) {
+                state.setUp.overflow = thrown;
+            }
         }
     }
 }

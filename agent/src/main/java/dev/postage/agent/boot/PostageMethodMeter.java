@@ -8,12 +8,19 @@ import jdk.internal.vm.annotation.DontInline;
  *
  * <p>{@linkplain PostageScaffolding Scaffolding} has rows with an empty name, and pauses the running totals.
  *
- * <p>It has four hazards. An exception can skip the end of a call, so {@link #leave} also ends the frames above a
- * method. Recursion would count work twice, so only a method's outermost frame is charged. A logger can call back into
- * the main code, so it is timed by a {@linkplain #startStopwatch stopwatch} that stops while another frame runs. And a
- * {@linkplain PostageFastPath leaf} runs without a frame, so whatever interrupts one must call {@link #openLeaf}.
- *
  * <p>It assumes that a thread's calls nest, and that all counted work reaches it before the method that did it ends.
+ * These are its hazards:
+ *
+ * <ol>
+ *   <li>An exception can skip the end of a call, so {@link #leave} also ends the frames above a method.
+ *   <li>Recursion would count work twice, so only a method's outermost frame is charged.
+ *   <li>A logger can call back into the main code, so its {@linkplain #startStopwatch stopwatch} stops while another
+ *       frame runs.
+ *   <li>A {@linkplain PostageFastPath leaf} runs without a frame, so whatever interrupts one calls {@link #openLeaf}.
+ *   <li>The stack can overflow at any call, even in here. The test is then left out, so its totals may be wrong. But an
+ *       exception of the meter's own would skip the callback that ends the test. So no call may come between the
+ *       updates of {@link #top} and of a row's {@link #DEPTH}, by which {@code leave} knows that it will find a frame.
+ * </ol>
  */
 public final class PostageMethodMeter extends PostageMethodRows {
     // A frame is the offset of its row, followed by these flags.

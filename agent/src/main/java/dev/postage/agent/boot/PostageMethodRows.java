@@ -133,9 +133,10 @@ public abstract class PostageMethodRows {
         if (rows == names.length) {
             cells = copy(cells, rows * WIDTH, new long[2 * rows * WIDTH]);
             keys = copy(keys, rows, new long[2 * rows]);
-            names = copy(names, rows, new String[2 * rows]);
             families = copy(families, rows, new String[2 * rows]);
             tallyOffsets = copy(tallyOffsets, rows, new int[2 * rows]);
+            // last, so that all of them grow again if the stack has overflowed on the way
+            names = copy(names, rows, new String[2 * rows]);
         }
         for (int column = 0; column < WIDTH; column++) {
             cells[rows * WIDTH + column] = 0;

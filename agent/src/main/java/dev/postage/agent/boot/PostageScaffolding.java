@@ -152,6 +152,7 @@ public final class PostageScaffolding {
     /** It ends. A constructor may throw before it has reported its beginning. */
     public static void setUpEnds(boolean thrown) {
         PostageThread state = PostageThreads.current();
+        state = PostageThreads.recover(state, state.primary().setUp);
         if (state.setUpDepth > 0 && --state.setUpDepth == 0 && state.setUp != null) {
             PostageThread muted = PostageThreads.mute();
             try {

@@ -98,11 +98,17 @@ public final class PostageThreads {
     @DontInline
     public static PostageThread mute() {
         PostageThread state = current();
-        install(state.scratchCounters == null ? PostagePages.scratch(state) : state.scratchCounters);
-        if (measuresOwnBytes(state)) {
-            state.agentBytes -= hooks.allocated();
+        try {
+            install(state.scratchCounters == null ? PostagePages.scratch(state) : state.scratchCounters);
+            if (measuresOwnBytes(state)) {
+                state.agentBytes -= hooks.allocated();
+            }
+            return state;
+        } catch (StackOverflowError full) {
+            // the caller has not reached the block that unmutes
+            install(state);
+            throw full;
         }
-        return state;
     }
 
     /**
@@ -145,11 +151,21 @@ public final class PostageThreads {
         return hooks != null && state.scratchCounters != state && !state.allocatedBytesUnknown;
     }
 
-    /** Switches the current thread back to its primary counters, however often it was muted. */
-    static void resume(PostageThread primary) {
-        primary.scratchCounters.uncountedMethodDepth = 0;
-        primary.scratchCounters.inUncountedMethod = false;
-        install(primary);
+    /**
+     * Unmutes the current thread if the stack has overflowed in a test or set-up method that now ends, because there
+     * may have been no room for the call that unmutes.
+     *
+     * @param ending null if there is none
+     * @return the counters that it uses from now on
+     */
+    static PostageThread recover(PostageThread state, PostageExecution ending) {
+        if (state.primaryCounters == null || ending == null || ending.overflow == null) {
+            return state;
+        }
+        state.uncountedMethodDepth = 0;
+        state.inUncountedMethod = false;
+        install(state.primaryCounters);
+        return state.primaryCounters;
     }
 
     private static void install(PostageThread state) {
