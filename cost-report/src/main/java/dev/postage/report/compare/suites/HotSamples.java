@@ -8,40 +8,69 @@ import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
+import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.change.SuiteChanges;
 import dev.postage.report.verdict.hot.HotSample;
 import dev.postage.report.verdict.hot.JudgedSample;
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Takes the costs of the hot methods out of a module's runs at both commits, and judges them. */
-record HotSamples(SuiteComparison comparison) {
+/**
+ * Takes the costs of the hot methods out of a module's runs at both commits, and judges them.
+ *
+ * @param first the module's first run, whose names the places have
+ * @param ported a live view of {@link Experiment#ported}
+ */
+record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> ported) {
 
     /**
      * Where a hot method ran.
      *
      * @param row today's {@linkplain BaseCommit#nameOf name}; empty for background threads
      */
-    record Place(MethodKey method, String module, String row) {
+    record Place(MethodKey method, String row) {
         boolean isBackground() {
             return row.isEmpty();
         }
     }
 
-    /**
-     * The samples in those rows of a run that did the same work on both sides.
-     *
-     * @param first the module's first run, whose names the places have
-     */
-    Map<Place, JudgedSample> inRows(ModuleVerdict run, ModuleVerdict first, Predicate<MethodKey> rows) {
+    HotQuestion aboutRows(ModuleVerdict run, Predicate<MethodKey> rows, boolean ofOldTests) {
+        return new HotQuestion(this, run, ofOldTests, inRows(run, rows), Set.of());
+    }
+
+    HotQuestion aboutBackground(SuiteCost later, boolean ofOldTests) {
+        return new HotQuestion(
+                this, first, ofOldTests, inBackground(comparison.before().methodCosts(), later), Set.of());
+    }
+
+    /** The samples of a second run. */
+    Map<Place, JudgedSample> in(Recount.Answer answer) throws IOException, LimitException {
+        Map<String, SuiteCost> byEitherName = new HashMap<>(Map.of(first.module(), answer.earlier()));
+        byEitherName.put(first.origin(), answer.earlier());
+        SavedSuites base = comparison.before().recounted(byEitherName);
+        Set<String> sameSource = new HashSet<>(first.judge().commit().sameSource());
+        sameSource.addAll(ported);
+        ModuleJudge judge = comparison.judgeOf(first.module(), base, answer.later(), sameSource);
+        Map<Place, JudgedSample> found = inRows(ModuleVerdict.of(first.module(), judge), any -> true);
+        if (answer.whole()) {
+            found.putAll(inBackground(base.methodCosts(), answer.later()));
+        }
+        return found;
+    }
+
+    /** The samples in those rows of a run that did the same work on both sides. */
+    private Map<Place, JudgedSample> inRows(ModuleVerdict run, Predicate<MethodKey> rows) {
         Map<Place, JudgedSample> samples = new LinkedHashMap<>();
         Supplier<SuiteChanges> changes = changesIn(run);
         for (JudgedTest row : run.verdict().tests()) {
@@ -53,7 +82,7 @@ record HotSamples(SuiteComparison comparison) {
                 String name = first.judge().base().newName().apply(BaseCommit.nameOf(cost));
                 pathsAmong(later)
                         .map(path -> new HotSample(path, Optional.of(row), earlier.apply(row.runsBefore()), later))
-                        .forEach(sample -> add(sample, run.module(), name, changes, samples));
+                        .forEach(sample -> add(sample, name, changes, samples));
             }
         }
         return samples;
@@ -66,23 +95,20 @@ record HotSamples(SuiteComparison comparison) {
     }
 
     /** Those on the background threads of a module, in whose two runs the same tests must have fed them. */
-    Map<Place, JudgedSample> inBackground(ModuleVerdict first, SavedMethodCosts earlier, SuiteCost later) {
+    private Map<Place, JudgedSample> inBackground(SavedMethodCosts earlier, SuiteCost later) {
         Map<Place, JudgedSample> samples = new LinkedHashMap<>();
         Map<MethodKey, MethodCost> costs = costsOnThreadsOf(later);
         Supplier<SuiteChanges> changes = changesIn(first);
         pathsAmong(costs)
                 .map(path -> new HotSample(
                         path, Optional.empty(), earlier.backgroundOf(first.origin(), comparison.edits()), costs))
-                .forEach(sample -> add(sample, first.module(), "", changes, samples));
+                .forEach(sample -> add(sample, "", changes, samples));
         return samples;
     }
 
-    private void add(
-            HotSample sample, String module, String row, Supplier<SuiteChanges> changes, Map<Place, JudgedSample> to) {
+    private void add(HotSample sample, String row, Supplier<SuiteChanges> changes, Map<Place, JudgedSample> to) {
         if (sample.isCompared()) {
-            to.put(
-                    new Place(sample.path().method(), module, row),
-                    JudgedSample.of(sample, comparison.edits(), changes));
+            to.put(new Place(sample.path().method(), row), JudgedSample.of(sample, comparison.edits(), changes));
         }
     }
 

@@ -10,13 +10,19 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.hot.JudgedSample;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes each hot method for the report. */
-record HotSummary(SuiteComparison comparison, Map<HotSamples.Place, JudgedSample> samples) {
+record HotSummary(SuiteComparison comparison, List<JudgedSample> samples) {
+    static HotSummary of(SuiteComparison comparison, List<HotQuestion> answered) {
+        return new HotSummary(
+                comparison,
+                answered.stream()
+                        .flatMap(each -> each.samples().values().stream())
+                        .toList());
+    }
 
     List<HotMethod> methods() {
         List<Set<MethodKey>> atBase = comparison.before().methodCosts().methodsByRow(comparison.edits(), hot());
@@ -31,7 +37,7 @@ record HotSummary(SuiteComparison comparison, Map<HotSamples.Place, JudgedSample
 
     /** @param atBase the methods that ran together there */
     private HotMethod describe(HotPath path, List<Set<MethodKey>> atBase) {
-        List<JudgedSample> own = samples.values().stream()
+        List<JudgedSample> own = samples.stream()
                 .filter(each -> each.sample().path().method().equals(path.method()))
                 .toList();
         List<HotMethod.Cost> costs = own.isEmpty()

@@ -46,10 +46,11 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         BackgroundCosts background = new BackgroundCosts(comparison.edits());
         MethodWorkload onOtherThreads = background.workload(
                 first, comparison.before().methodCosts(), comparison.now().suites());
-        Recount.Questions asked = questions(old, onOtherThreads);
+        List<HotQuestion> hot = new HotComparison(comparison, experiment).questions(first, old, mayRun, findings);
+        Recount.Questions asked = questions(old, hot, onOtherThreads);
         Recount.Questions answers = mayRun ? new Recount(comparison, experiment).settle(asked) : asked;
         Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
-        for (Recount.Question question : answers.ofRows()) {
+        for (RowQuestion question : answers.ofRows()) {
             String module = question.first().module();
             verdicts.put(
                     module,
@@ -68,7 +69,8 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         noteUnsettled(answers, suspects).ifPresent(findings.notes()::add);
         noteOldVersions(old, verdicts, findings);
         if (!comparison.hot().all().isEmpty()) {
-            new HotComparison(comparison, first, experiment).settle(old, answers.runs(), mayRun, findings);
+            findings.hotMethods()
+                    .addAll(HotSummary.of(comparison, answers.ofHotMethods()).methods());
         }
         return new Settled(verdicts, List.of(inTests(verdicts, old), compared));
     }
@@ -93,22 +95,22 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         return requests.isEmpty() ? none : OldVersions.of(requests, comparison, experiment);
     }
 
-    private Recount.Questions questions(OldVersions old, MethodWorkload onOtherThreads) {
-        List<Recount.Question> ofRows = new ArrayList<>();
-        first.forEach(module -> ofRows.add(Recount.Question.about(
+    private Recount.Questions questions(OldVersions old, List<HotQuestion> hot, MethodWorkload onOtherThreads) {
+        List<RowQuestion> ofRows = new ArrayList<>();
+        first.forEach(module -> ofRows.add(RowQuestion.about(
                 module, Predicate.not(old.decidedIn(module.module())::contains), /* ofOldTests= */ false)));
         old.trials()
                 .values()
                 .forEach(trial -> ofRows.add(
-                        Recount.Question.about(trial.old(), trial.replaced()::containsKey, /* ofOldTests= */ true)));
+                        RowQuestion.about(trial.old(), trial.replaced()::containsKey, /* ofOldTests= */ true)));
         Set<MethodKey> methods = BackgroundRule.suspects(onOtherThreads, comparison.strict());
         List<ModuleVerdict> modules = new BackgroundCosts(comparison.edits()).running(methods, first);
         return new Recount.Questions(
                 ofRows,
+                hot,
                 BackgroundSuspects.of(
                         methods, modules.stream().map(ModuleVerdict::verdict).toList(), comparison.strict()),
                 modules,
-                List.of(),
                 mayRun ? Optional.empty() : Optional.of("a test or module fails, so nothing ran again"));
     }
 
@@ -122,12 +124,15 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
     }
 
     private static Optional<String> noteUnsettled(Recount.Questions answers, BackgroundSuspects background) {
-        List<String> names = Stream.concat(
+        List<String> names = Stream.of(
                         answers.ofRows().stream()
                                 .flatMap(each -> each.open().stream())
                                 .map(row -> row.cost().method()),
+                        answers.ofHotMethods().stream().flatMap(HotQuestion::openMethods),
                         background.open().stream().sorted())
+                .flatMap(some -> some)
                 .map(TestCost::nameOf)
+                .distinct()
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()

@@ -6,8 +6,6 @@ import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.runs.MethodKey;
-import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
@@ -17,14 +15,10 @@ import dev.postage.report.verdict.change.OwnGrowth;
 import dev.postage.report.verdict.change.SuiteChanges;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -46,131 +40,150 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
         ALL_TESTS
     }
 
-    /**
-     * The rows of a module that are about to fail.
-     *
-     * @param ofOldTests whether the verdict is on the base's tests on the new code
-     * @param second the rows that have been settled, with their second counts
-     */
-    record Question(ModuleVerdict first, List<JudgedTest> rows, boolean ofOldTests, Map<MethodKey, JudgedTest> second) {
-        static Question about(ModuleVerdict first, Predicate<MethodKey> rows, boolean ofOldTests) {
-            List<JudgedTest> suspects = first.verdict().suspects().stream()
-                    .filter(row -> rows.test(row.cost().method()))
-                    .toList();
-            return new Question(first, suspects, ofOldTests, Map.of());
-        }
+    /** Something in one module that is about to fail. It only gets to see the runs that are fit to settle it. */
+    sealed interface Question<Q extends Question<Q>> permits RowQuestion, HotQuestion {
+        ModuleVerdict first();
 
-        /** No run can settle a test that fails. */
-        List<JudgedTest> open() {
-            return rows.stream()
-                    .filter(row -> !second.containsKey(row.cost().method())
-                            && !row.cost().isFailing())
-                    .toList();
-        }
+        /** Whether it is about the base's tests on the new code. */
+        boolean ofOldTests();
 
-        JudgedSuite verdict() throws IOException, LimitException {
-            Rerun rerun = new Rerun.OfBothCommits(second);
-            return rows.stream().allMatch(rerun::confirms)
-                    ? first.verdict()
-                    : first.judge().judge(rerun);
-        }
+        /** The rows that have yet to be settled. */
+        List<JudgedTest> open();
 
-        private Stream<GrowthCause> confirmedCauses() {
-            return first.verdict().causes().stream()
-                    .filter(cause -> cause.tests().stream().anyMatch(new Rerun.OfBothCommits(second)::confirms));
-        }
+        boolean isOpenInBackground();
+
+        Q after(Answer answer) throws IOException, LimitException;
     }
+
+    /**
+     * A second run of a module at both commits, without any test that the first runs lacked.
+     *
+     * @param rows the open rows that did the same work again
+     * @param whole false if only some classes ran, which can confirm growth but not clear it
+     */
+    record Answer(SuiteCost earlier, SuiteCost later, Rerun.OfBothCommits rows, boolean whole) {}
 
     /**
      * All that is asked, with the answers so far.
      *
      * @param inBackground the modules in which the background's suspects ran
-     * @param runs those of the rounds so far
      * @param problem why the latest round that failed did so
      */
     record Questions(
-            List<Question> ofRows,
+            List<RowQuestion> ofRows,
+            List<HotQuestion> ofHotMethods,
             BackgroundSuspects background,
             List<ModuleVerdict> inBackground,
-            List<Experiment.Result> runs,
-            Optional<String> problem) {}
+            Optional<String> problem) {
+        private Stream<Question<?>> all() {
+            return Stream.concat(ofRows.stream(), ofHotMethods.stream());
+        }
+    }
 
-    Questions settle(Questions asked) throws InterruptedException {
+    /** @param runsAnyway whether another question needs the round, so that joining it takes no further build */
+    private record Plan(Round round, boolean oldTests, boolean runsAnyway) {}
+
+    Questions settle(Questions asked) throws LimitException, InterruptedException {
         Questions questions = asked;
         for (Round round : Round.values()) {
             try {
                 questions = play(round, questions);
             } catch (LaunchException | IOException e) {
-                Optional<String> problem = Optional.of(e.getMessage().replace('\n', ' '));
                 questions = new Questions(
                         questions.ofRows(),
+                        questions.ofHotMethods(),
                         questions.background(),
                         questions.inBackground(),
-                        questions.runs(),
-                        problem);
+                        Optional.of(e.getMessage().replace('\n', ' ')));
             }
         }
         return questions;
     }
 
-    private Questions play(Round round, Questions questions) throws LaunchException, IOException, InterruptedException {
-        boolean oldTests = round == Round.OLD_TESTS
-                || (round == Round.CLASSES
-                        && questions.ofRows().stream()
-                                .anyMatch(each -> each.ofOldTests()
-                                        && !due(round, each, true).isEmpty()));
-        List<List<JudgedTest>> due = questions.ofRows().stream()
-                .map(each -> due(round, each, oldTests))
-                .toList();
-        List<ModuleVerdict> modules = new ArrayList<>();
-        IntStream.range(0, due.size())
-                .filter(index -> !due.get(index).isEmpty())
-                .forEach(index -> modules.add(questions.ofRows().get(index).first()));
+    private Questions play(Round round, Questions questions)
+            throws LaunchException, IOException, LimitException, InterruptedException {
         BackgroundSuspects background =
-                questions.background().without(questions.ofRows().stream().flatMap(Question::confirmedCauses));
-        List<ModuleVerdict> inBackground = isDue(round, background, !modules.isEmpty())
+                questions.background().without(questions.ofRows().stream().flatMap(RowQuestion::confirmedCauses));
+        Plan plan = plan(round, questions);
+        List<ModuleVerdict> inBackground = isDue(plan, background)
                 ? questions.inBackground().stream()
-                        .filter(each -> !oldTests || experiment.hasOldTests(each))
+                        .filter(each -> !plan.oldTests() || experiment.hasOldTests(each))
                         .toList()
                 : List.of();
-        modules.addAll(inBackground);
-        if (modules.isEmpty()) {
+        List<ModuleVerdict> modules = Stream.concat(
+                        questions.all().filter(each -> isDue(plan, each)).map(Question::first), inBackground.stream())
+                .toList();
+        if (modules.isEmpty() || (round == Round.CLASSES && savesNothing(plan, questions))) {
             return questions;
         }
-        Experiment.Result result =
-                run(round, oldTests, modules, due.stream().flatMap(List::stream).toList());
+        Experiment.Result result = run(
+                plan,
+                modules,
+                questions.all().flatMap(each -> due(plan, each).stream()).toList());
         return new Questions(
-                IntStream.range(0, due.size())
-                        .mapToObj(index -> answer(questions.ofRows().get(index), due.get(index), round, result))
-                        .toList(),
+                answered(questions.ofRows(), plan, result),
+                answered(questions.ofHotMethods(), plan, result),
                 inBackground.isEmpty()
+                                || inBackground.stream()
+                                        .anyMatch(each -> each.verdict().isCompared() && !isFit(result, each))
                         ? background
                         : background.after(new BackgroundCosts(comparison.edits())
                                 .workload(inBackground, SavedMethodCosts.of(result.earlier()), result.later())),
                 questions.inBackground(),
-                Stream.concat(questions.runs().stream(), Stream.of(result)).toList(),
                 questions.problem());
     }
 
-    private List<JudgedTest> due(Round round, Question question, boolean oldTests) {
-        ModuleVerdict first = question.first();
-        List<JudgedTest> open = question.open();
-        if (open.isEmpty() || (oldTests ? !experiment.hasOldTests(first) : question.ofOldTests())) {
-            return List.of();
-        }
-        if (oldTests && !question.ofOldTests()) {
+    private Plan plan(Round round, Questions questions) {
+        Plan withOldTests = new Plan(round, /* oldTests= */ true, /* runsAnyway= */ false);
+        boolean oldTests = round == Round.OLD_TESTS
+                || (round == Round.CLASSES
+                        && questions.all().anyMatch(each -> each.ofOldTests() && isDue(withOldTests, each)));
+        Plan alone = new Plan(round, oldTests, /* runsAnyway= */ false);
+        return new Plan(round, oldTests, questions.all().anyMatch(each -> isDue(alone, each)));
+    }
+
+    /** Whether only hot methods ask for their classes, while whole modules have to run in any case. */
+    private boolean savesNothing(Plan plan, Questions questions) {
+        return questions.ofRows().stream().noneMatch(each -> isDue(plan, each))
+                && (!questions.background().open().isEmpty()
+                        || questions
+                                .all()
+                                .anyMatch(each -> each.isOpenInBackground()
+                                        || due(plan, each).size() < each.open().size()));
+    }
+
+    private boolean isDue(Plan plan, Question<?> question) {
+        return !due(plan, question).isEmpty()
+                || (question.isOpenInBackground() && plan.round() != Round.CLASSES && suits(plan, question, List.of()));
+    }
+
+    private List<JudgedTest> due(Plan plan, Question<?> question) {
+        List<JudgedTest> open = question.open().stream()
+                .filter(row -> plan.round() != Round.CLASSES
+                        || canRunAlone(row, question.first().verdict()))
+                .toList();
+        if (!open.isEmpty() && plan.oldTests() && !question.ofOldTests()) {
             // the base's class files have the old constants
-            SuiteChanges changes = first.changes();
+            SuiteChanges changes = question.first().changes();
             open = open.stream()
                     .filter(row -> !changes.isRecompiled(OwnGrowth.of(row)))
                     .toList();
         }
-        return switch (round) {
-            case CLASSES ->
-                open.stream().filter(row -> canRunAlone(row, first.verdict())).toList();
+        return open.isEmpty() || suits(plan, question, open) ? open : List.of();
+    }
+
+    /** Whether the round runs the version of the tests that a question about these rows needs. */
+    private boolean suits(Plan plan, Question<?> question, List<JudgedTest> rows) {
+        List<ModuleVerdict> module = List.of(question.first());
+        if (plan.oldTests() ? !experiment.hasOldTests(question.first()) : question.ofOldTests()) {
+            return false;
+        }
+        return switch (plan.round()) {
+            case CLASSES, ALL_TESTS -> true;
             case OLD_TESTS, SHARED_TESTS ->
-                question.ofOldTests() || !unshared(List.of(first), open).isEmpty() ? open : List.of();
-            case ALL_TESTS -> open;
+                question.ofOldTests()
+                        || !unshared(module, rows).isEmpty()
+                        || (plan.runsAnyway() && unshared(module, List.of()).isEmpty());
         };
     }
 
@@ -183,25 +196,25 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
     }
 
     /** Any test may feed the background, so it needs the same tests of whole modules on both sides. */
-    private static boolean isDue(Round round, BackgroundSuspects background, boolean runsAnyway) {
+    private static boolean isDue(Plan plan, BackgroundSuspects background) {
         return !background.open().isEmpty()
                 && (background.sameTests()
-                        ? round == Round.ALL_TESTS || (runsAnyway && round != Round.CLASSES)
-                        : round == Round.OLD_TESTS);
+                        ? plan.round() == Round.ALL_TESTS || (plan.runsAnyway() && plan.round() != Round.CLASSES)
+                        : plan.round() == Round.OLD_TESTS);
     }
 
-    private Experiment.Result run(Round round, boolean oldTests, List<ModuleVerdict> modules, List<JudgedTest> rows)
+    private Experiment.Result run(Plan plan, List<ModuleVerdict> modules, List<JudgedTest> rows)
             throws LaunchException, IOException, InterruptedException {
         Set<String> classes = ReportedTest.classesOf(rows.stream()
-                .filter(row -> round == Round.CLASSES)
+                .filter(row -> plan.round() == Round.CLASSES)
                 .map(row -> new ReportedTest("", row.cost().method().className(), ""))
                 .toList());
         Experiment.Tests tests = new Experiment.Tests(modules, classes, Set.of());
-        if (oldTests) {
+        if (plan.oldTests()) {
             return experiment.runOldTests(tests);
         }
         return experiment.runInPlace(
-                round == Round.ALL_TESTS ? tests : tests.without(unshared(modules, rows).stream()));
+                plan.round() == Round.ALL_TESTS ? tests : tests.without(unshared(modules, rows).stream()));
     }
 
     private Set<String> unshared(List<ModuleVerdict> modules, List<JudgedTest> suspects) {
@@ -211,26 +224,39 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
         return tests;
     }
 
-    private Question answer(Question question, List<JudgedTest> due, Round round, Experiment.Result result) {
+    private <Q extends Question<Q>> List<Q> answered(List<Q> questions, Plan plan, Experiment.Result result)
+            throws IOException, LimitException {
+        List<Q> answered = new ArrayList<>();
+        for (Q question : questions) {
+            answered.add(
+                    isDue(plan, question) && isFit(result, question.first())
+                            ? question.after(answer(question, plan, result))
+                            : question);
+        }
+        return answered;
+    }
+
+    /** Whether both sides ran the module to its end, with all metrics and no further tests. */
+    private boolean isFit(Experiment.Result result, ModuleVerdict first) {
+        SuiteCost earlier = result.earlier().get(first.origin());
+        SuiteCost later = result.later().get(first.module());
+        return earlier != null
+                && later != null
+                && later.metrics().containsAll(first.verdict().cost().metrics())
+                && Stream.of(earlier, later).allMatch(run -> experiment.hasNoOtherTests(first.module(), run));
+    }
+
+    private Answer answer(Question<?> question, Plan plan, Experiment.Result result) {
         ModuleVerdict first = question.first();
         SuiteCost earlier = result.earlier().get(first.origin());
         SuiteCost later = result.later().get(first.module());
-        if (due.isEmpty()
-                || earlier == null
-                || later == null
-                || !later.metrics().containsAll(first.verdict().cost().metrics())
-                || !Stream.of(earlier, later).allMatch(run -> experiment.hasNoOtherTests(first.module(), run))) {
-            return question;
-        }
         SavedSuite saved =
                 SuiteBaseline.of(earlier).named("base", first.judge().base().newName());
-        Rerun.OfBothCommits rerun = Rerun.OfBothCommits.of(
-                due, saved.comparable(later), saved, comparison.edits().changes());
-        Map<MethodKey, JudgedTest> second = new HashMap<>(question.second());
-        due.stream()
-                .filter(round == Round.CLASSES ? rerun::confirms : rerun::covers)
-                .map(row -> row.cost().method())
-                .forEach(row -> second.put(row, rerun.rows().get(row)));
-        return new Question(first, question.rows(), question.ofOldTests(), second);
+        Rerun.OfBothCommits rows = Rerun.OfBothCommits.of(
+                due(plan, question),
+                saved.comparable(later),
+                saved,
+                comparison.edits().changes());
+        return new Answer(earlier, later, rows, plan.round() != Round.CLASSES);
     }
 }
