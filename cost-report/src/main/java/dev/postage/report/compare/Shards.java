@@ -180,18 +180,12 @@ public final class Shards {
                     "matches nothing in any shard. Use a pattern for package.Class.method or an endpoint");
         }
         ShardResult.Request request = shards.get(0).request();
-        Upgrade all = joined.upgrade().orElse(new Upgrade(List.of(), List.of()));
-        ReportDocument report = MeasuredPlaces.applyTo(joined.of(new Upgrade(
-                all.jars(),
-                Stream.of(originOfErrors(reports), modules.notes(), all.notes().stream())
-                        .flatMap(notes -> notes)
-                        .toList(),
-                ShardMethods.merge(shards, request.strict()),
-                all.benchmarksOverBudget(),
-                background(all),
-                all.queries(),
-                all.hotMethods(),
-                Optional.empty())));
+        Upgrade all = joined.upgrade().orElseThrow();
+        List<String> notes = Stream.of(originOfErrors(reports), modules.notes(), all.notes().stream())
+                .flatMap(each -> each)
+                .toList();
+        ReportDocument report = MeasuredPlaces.applyTo(joined.of(all.withNotes(notes, background(all))
+                .withChanges(ShardMethods.merge(shards, request.strict()), all.queries())));
         ReportDocument accepted = CommitMessages.of(request.acceptLines()).applyTo(report);
         return modules.settle(new Account(accepted).settled(request.requireChecked()));
     }

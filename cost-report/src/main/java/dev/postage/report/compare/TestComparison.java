@@ -183,7 +183,7 @@ record TestComparison(
         if (!found.isEmpty()) {
             SourceFiles sources = new SourceFiles(checkout.build(now).get(0).folder(), Map.of());
             WasteSearch search = new WasteSearch(new ClassFiles(List.of()), sources);
-            findings.queries().addAll(QueryComparison.worthReporting(found, silenced.or(search::isMarked)));
+            findings.addAll(QueryComparison.worthReporting(found, silenced.or(search::isMarked)));
         }
     }
 

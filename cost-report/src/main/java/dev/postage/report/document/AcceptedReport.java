@@ -27,8 +27,8 @@ public final class AcceptedReport {
 
     private final Acceptor acceptor;
 
-    /** The doubled methods that fail by themselves. One that causes a broken limit is decided with that limit. */
-    private final Set<ChangedMethod> doubled;
+    /** The growth of the findings that is decided by itself, and not with a broken limit of the same cause. */
+    private final Set<Excess> ofFindings = new LinkedHashSet<>();
 
     /** @param lines the newest first */
     public AcceptedReport(ReportDocument report, List<AcceptLine> lines) {
@@ -37,23 +37,18 @@ public final class AcceptedReport {
         Stream<Map<Record, Excess>> growth = Stream.concat(
                 report.measured().stream().map(AcceptedReport::growthOf),
                 report.suites().stream().map(AcceptedReport::growthOf));
-        List<Excess> ofRows = Stream.of(
-                        growth.flatMap(each -> each.values().stream()),
-                        QueryFinding.in(report).stream()
-                                .filter(QueryFinding::fails)
-                                .map(QueryFinding::excess),
-                        HotMethod.in(report).stream()
-                                .flatMap(method -> method.costs().stream())
-                                .flatMap(cost -> cost.excess().stream()))
-                .flatMap(each -> each)
-                .toList();
-        Set<String> causes =
-                ofRows.stream().flatMap(each -> each.causes().stream()).collect(Collectors.toSet());
-        this.doubled = ChangedMethod.in(report).stream()
-                .filter(method -> method.fails() && !causes.contains(method.cause()))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        this.acceptor = new Acceptor(
-                Stream.concat(ofRows.stream(), doubled.stream().map(ChangedMethod::excess)), lines, upgrades(report));
+        List<Excess> ofRows = growth.flatMap(each -> each.values().stream()).toList();
+        Map<Boolean, List<Excess>> following = Finding.in(report).stream()
+                .collect(Collectors.partitioningBy(
+                        Finding::followsRows, Collectors.flatMapping(Finding::excess, Collectors.toList())));
+        ofFindings.addAll(following.get(false));
+        Set<String> causes = Stream.concat(ofRows.stream(), ofFindings.stream())
+                .flatMap(each -> each.causes().stream())
+                .collect(Collectors.toSet());
+        following.get(true).stream()
+                .filter(each -> !causes.containsAll(each.causes()))
+                .forEach(ofFindings::add);
+        this.acceptor = new Acceptor(Stream.concat(ofRows.stream(), ofFindings.stream()), lines, upgrades(report));
     }
 
     /** A family of jars is one upgrade. If the build names only one that has changed, it has brought all the others. */
@@ -88,25 +83,15 @@ public final class AcceptedReport {
     }
 
     private Upgrade accepted(Upgrade upgrade) {
-        List<HotMethod> hot = upgrade.hotMethods().stream()
-                .map(method -> method.decided(this::decision))
-                .toList();
-        return upgrade.withHotMethods(hot)
-                .withChanges(
-                        upgrade.changedMethods().stream()
-                                .map(method -> method.decided(Optional.of(method)
-                                        .filter(doubled::contains)
-                                        .map(own -> decision(own.excess()))))
-                                .toList(),
-                        upgrade.queries().stream()
-                                .map(query -> query.decided(Optional.of(query)
-                                        .filter(QueryFinding::fails)
-                                        .map(own -> decision(own.excess()))))
-                                .toList());
+        return upgrade.withFindings(upgrade.findings().stream()
+                .map(finding -> finding.decided(this::decision))
+                .toList());
     }
 
-    private Acceptance decision(Excess excess) {
-        return acceptor.acceptances(List.of(excess)).get(0);
+    private Optional<Acceptance> decision(Excess excess) {
+        return Optional.of(excess)
+                .filter(ofFindings::contains)
+                .map(own -> acceptor.acceptances(List.of(own)).get(0));
     }
 
     private Measured accepted(Measured measured) {

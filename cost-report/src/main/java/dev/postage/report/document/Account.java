@@ -59,7 +59,7 @@ public record Account(ReportDocument report) {
                 otherLibraries,
                 checkedNothing(),
                 uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()),
-                HotMethod.in(report).stream().anyMatch(HotMethod::isUnchecked));
+                Finding.in(report).stream().anyMatch(Finding::lacksCheck));
         List<String> rules = policy.overruling(report.outcome());
         Optional<ExitCode> code = policy.overrule(report.outcome());
         List<TestSuite> suites = report.suites().stream()
@@ -247,9 +247,7 @@ public record Account(ReportDocument report) {
         return Stream.of(
                         report.measured().stream().flatMap(measured -> measured.metricDetails().acceptances().stream()),
                         report.suites().stream().flatMap(suite -> suite.checked().acceptances().stream()),
-                        ChangedMethod.in(report).stream().flatMap(method -> method.acceptance().stream()),
-                        QueryFinding.in(report).stream().flatMap(query -> query.acceptance().stream()),
-                        HotMethod.in(report).stream().flatMap(HotMethod::acceptances))
+                        Finding.in(report).stream().flatMap(Finding::acceptances))
                 .flatMap(each -> each)
                 .distinct()
                 .toList();

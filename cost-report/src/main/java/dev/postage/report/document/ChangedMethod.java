@@ -21,6 +21,8 @@ import dev.postage.report.verdict.accept.Excess;
 import dev.postage.report.verdict.account.DoublingRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A new or changed method of the main code, with what it costs including its callees and lambdas.
@@ -42,7 +44,8 @@ public record ChangedMethod(
         Optional<Acceptance> acceptance,
         List<Line> lines,
         List<Remedy> advice,
-        Optional<String> source) {
+        Optional<String> source)
+        implements Finding {
 
     /**
      * Its cost in the tests or in a scenario.
@@ -172,7 +175,7 @@ public record ChangedMethod(
     }
 
     /** The growth that fails, per call of the earlier side. */
-    Excess excess() {
+    private Excess growth() {
         MetricId metric = doubled.orElseThrow();
         Totals before = costs.get(0).before().orElseThrow();
         Amount now = new Amount(
@@ -191,16 +194,40 @@ public record ChangedMethod(
                         LimitCheck.Outcome.BROKEN));
     }
 
-    /** A copy that fails only if it has a decision of its own, and that does not accept it. */
-    ChangedMethod decided(Optional<Acceptance> decision) {
+    @Override
+    public Stream<Excess> excess() {
+        return fails ? Stream.of(growth()) : Stream.empty();
+    }
+
+    @Override
+    public ChangedMethod decided(Function<Excess, Optional<Acceptance>> decision) {
+        Optional<Acceptance> own = excess().findFirst().flatMap(decision);
         return new ChangedMethod(
-                code,
-                costs,
-                doubled,
-                decision.filter(it -> !it.accepted()).isPresent(),
-                decision,
-                lines,
-                advice,
-                source);
+                code, costs, doubled, own.filter(it -> !it.accepted()).isPresent(), own, lines, advice, source);
+    }
+
+    @Override
+    public Stream<Acceptance> acceptances() {
+        return acceptance.stream();
+    }
+
+    @Override
+    public boolean needsAttention() {
+        return doubled.isPresent() || !advice.isEmpty();
+    }
+
+    @Override
+    public boolean followsRows() {
+        return true;
+    }
+
+    @Override
+    public Object identity() {
+        return this;
+    }
+
+    @Override
+    public <R> R visit(Visitor<R> visitor) {
+        return visitor.changedMethod().apply(this);
     }
 }

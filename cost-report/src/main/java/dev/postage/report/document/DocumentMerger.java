@@ -97,14 +97,10 @@ final class DocumentMerger {
                 .flatMap(report -> Stream.concat(
                         report.measured().stream().map(it -> it.verdict().exitCode()),
                         report.suites().stream().map(TestSuite::outcome)));
-        Stream<ExitCode> methods = all.stream()
-                .flatMap(report -> Stream.of(
-                        ChangedMethod.in(report).stream().map(ChangedMethod::fails),
-                        QueryFinding.in(report).stream().map(QueryFinding::fails),
-                        HotMethod.in(report).stream().map(HotMethod::fails)))
-                .flatMap(each -> each)
-                .map(ExitPolicy::ofMethod);
+        Stream<ExitCode> findings = all.stream()
+                .flatMap(report -> Finding.in(report).stream())
+                .map(finding -> ExitPolicy.ofFinding(finding.fails()));
         boolean failed = all.stream().anyMatch(report -> !report.failed().isEmpty());
-        return ExitPolicy.merged(all.stream().map(ReportDocument::outcome), Stream.concat(parts, methods), failed);
+        return ExitPolicy.merged(all.stream().map(ReportDocument::outcome), Stream.concat(parts, findings), failed);
     }
 }

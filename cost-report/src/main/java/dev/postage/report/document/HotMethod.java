@@ -43,7 +43,7 @@ public record HotMethod(
         MethodKey method,
         List<Cost> costs,
         @OmittedIfEmpty List<String> affected,
-        @OmittedIfEmpty List<String> checked) {
+        @OmittedIfEmpty List<String> checked) implements Finding {
 
     private static final Comparator<Cost> WORST_FIRST = Comparator.comparing((Cost cost) -> !cost.fails())
             .thenComparing(cost -> cost.exceeded().isEmpty())
@@ -201,10 +201,13 @@ public record HotMethod(
     }
 
     /** A name without a descriptor is checked by any overload. */
-    private HotMethod beside(List<HotMethod> all) {
+    @Override
+    public HotMethod beside(List<? extends Finding> all) {
         String name = method.qualifiedName();
         boolean byOverload = all.stream()
-                .anyMatch(other -> other.method.qualifiedName().equals(name) && other.checked.contains(name));
+                .anyMatch(each -> each instanceof HotMethod other
+                        && other.method.qualifiedName().equals(name)
+                        && other.checked.contains(name));
         return byOverload && !checked.contains(name)
                 ? new HotMethod(
                         method,
@@ -214,8 +217,14 @@ public record HotMethod(
                 : this;
     }
 
-    /** Adds up what two shards have found. */
-    HotMethod plus(HotMethod other) {
+    @Override
+    public Object identity() {
+        return method;
+    }
+
+    @Override
+    public HotMethod plus(Finding same) {
+        HotMethod other = (HotMethod) same;
         return of(
                 method,
                 Stream.concat(costs.stream(), other.costs.stream()).distinct(),
@@ -228,6 +237,7 @@ public record HotMethod(
         return SourceNames.withoutPackage(method.className()) + "." + method.name();
     }
 
+    @Override
     public boolean fails() {
         return costs.stream().anyMatch(Cost::fails);
     }
@@ -242,12 +252,44 @@ public record HotMethod(
         return !checked.containsAll(affected);
     }
 
-    Stream<Acceptance> acceptances() {
+    @Override
+    public boolean needsAttention() {
+        return isReached();
+    }
+
+    @Override
+    public boolean lacksCheck() {
+        return isUnchecked();
+    }
+
+    @Override
+    public boolean varies() {
+        return costs.stream().anyMatch(Cost::varies);
+    }
+
+    @Override
+    public Stream<Map.Entry<String, String>> rules() {
+        return costs.stream()
+                .flatMap(cost -> cost.rule().map(rule -> Map.entry(rule, name() + " in " + cost.in())).stream());
+    }
+
+    @Override
+    public <R> R visit(Visitor<R> visitor) {
+        return visitor.hotMethod().apply(this);
+    }
+
+    @Override
+    public Stream<Excess> excess() {
+        return costs.stream().flatMap(cost -> cost.excess().stream());
+    }
+
+    @Override
+    public Stream<Acceptance> acceptances() {
         return costs.stream().flatMap(cost -> cost.acceptance().stream());
     }
 
-    /** A copy with a decision on each cost that breaks a limit. */
-    HotMethod decided(Function<Excess, Acceptance> decision) {
+    @Override
+    public HotMethod decided(Function<Excess, Optional<Acceptance>> decision) {
         return of(
                 method,
                 costs.stream()
@@ -258,7 +300,7 @@ public record HotMethod(
                                 it.exceeded,
                                 it.rule,
                                 it.cause,
-                                it.excess().stream().findFirst().map(decision))),
+                                it.excess().stream().findFirst().flatMap(decision))),
                 Set.copyOf(affected),
                 Set.copyOf(checked));
     }

@@ -13,6 +13,8 @@ import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.accept.Excess;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A change in how the main code uses its database or a server, which small tests cannot show by its cost.
@@ -22,7 +24,8 @@ import java.util.Optional;
  * @param fails whether it fails the comparison
  * @param acceptance the decision on that failure
  */
-public record QueryFinding(Waste waste, String cause, boolean fails, Optional<Acceptance> acceptance) {
+public record QueryFinding(Waste waste, String cause, boolean fails, Optional<Acceptance> acceptance)
+        implements Finding {
     /** The name in JSON of the rule for a select that has lost its condition. */
     public static final String LOST_CONDITION = "lost-condition";
 
@@ -37,12 +40,13 @@ public record QueryFinding(Waste waste, String cause, boolean fails, Optional<Ac
     }
 
     /** The shards of a comparison may each see it with another statement. */
-    List<Object> identity() {
+    @Override
+    public Object identity() {
         return List.of(waste.rule(), waste.line().position(), waste.payer().position());
     }
 
     /** What was constant now grows with the data, so no percentage accepts it. */
-    Excess excess() {
+    private Excess growth() {
         MetricId statements = MetricId.parse(MetricType.SQL_STATEMENTS.key()).orElseThrow();
         return new Excess(
                 AcceptLine.nameOf(
@@ -59,9 +63,29 @@ public record QueryFinding(Waste waste, String cause, boolean fails, Optional<Ac
                                 new LimitCheck.Classes(Complexity.LINEAR, true, Optional.of(Complexity.CONSTANT)))));
     }
 
-    /** A copy that fails only if it has a decision, and that does not accept it. */
-    QueryFinding decided(Optional<Acceptance> decision) {
-        return new QueryFinding(
-                waste, cause, decision.filter(it -> !it.accepted()).isPresent(), decision);
+    @Override
+    public Stream<Excess> excess() {
+        return fails ? Stream.of(growth()) : Stream.empty();
+    }
+
+    @Override
+    public QueryFinding decided(Function<Excess, Optional<Acceptance>> decision) {
+        Optional<Acceptance> own = excess().findFirst().flatMap(decision);
+        return new QueryFinding(waste, cause, own.filter(it -> !it.accepted()).isPresent(), own);
+    }
+
+    @Override
+    public Stream<Acceptance> acceptances() {
+        return acceptance.stream();
+    }
+
+    @Override
+    public boolean needsAttention() {
+        return true;
+    }
+
+    @Override
+    public <R> R visit(Visitor<R> visitor) {
+        return visitor.query().apply(this);
     }
 }

@@ -5,6 +5,7 @@ import dev.postage.report.verdict.accept.AcceptLine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,14 +48,16 @@ public final class ShardReports {
         // a shard that ran a static initialiser has compared it as startup, and does not list it
         Predicate<ChangedCode> kept = code ->
                 !code.key().name().equals("<clinit>") || listed.stream().allMatch(keys -> keys.contains(code.key()));
-        return all.with(
-                all.exitCode(),
-                all.suites().stream()
-                        .map(suite -> suite.with(
-                                suite.label().map(label -> label.replaceFirst(", tests$", "")),
-                                suite.exitCode(),
-                                suite.account().map(own -> own.withPlaces(kept, code -> code))))
-                        .toList());
+        Upgrade whole = all.upgrade().orElse(new Upgrade(List.of(), List.of())).withShard(Optional.empty());
+        return all.of(whole)
+                .with(
+                        all.exitCode(),
+                        all.suites().stream()
+                                .map(suite -> suite.with(
+                                        suite.label().map(label -> label.replaceFirst(", tests$", "")),
+                                        suite.exitCode(),
+                                        suite.account().map(own -> own.withPlaces(kept, code -> code))))
+                                .toList());
     }
 
     private static Set<MethodKey> changedIn(ReportDocument report) {

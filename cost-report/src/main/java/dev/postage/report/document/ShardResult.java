@@ -81,15 +81,6 @@ public record ShardResult(
 
     /** A copy of a comparison that carries this result. */
     public ReportDocument addTo(ReportDocument report) {
-        Upgrade it = report.upgrade().orElseThrow();
-        return report.of(new Upgrade(
-                it.jars(),
-                it.notes(),
-                it.changedMethods(),
-                it.benchmarksOverBudget(),
-                it.background(),
-                it.queries(),
-                it.hotMethods(),
-                Optional.of(this)));
+        return report.of(report.upgrade().orElseThrow().withShard(Optional.of(this)));
     }
 }

@@ -1,12 +1,11 @@
 package dev.postage.report.document;
 
-import dev.postage.report.runs.MethodKey;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -103,26 +102,36 @@ public record Upgrade(
         return new Upgrade(jars, notes, methods, benchmarksOverBudget, background, findings, hotMethods, shard);
     }
 
-    Upgrade withHotMethods(List<HotMethod> others) {
-        return new Upgrade(jars, notes, changedMethods, benchmarksOverBudget, background, queries, others, shard);
+    Upgrade withShard(Optional<ShardResult> result) {
+        return new Upgrade(jars, notes, changedMethods, benchmarksOverBudget, background, queries, hotMethods, result);
+    }
+
+    /** The JSON has a list for each kind. Only this method and {@link #withFindings} need to know them all. */
+    List<Finding> findings() {
+        return Stream.of(hotMethods, queries, changedMethods)
+                .<Finding>flatMap(List::stream)
+                .toList();
+    }
+
+    Upgrade withFindings(Collection<Finding> findings) {
+        List<HotMethod> hot = new ArrayList<>();
+        List<QueryFinding> reads = new ArrayList<>();
+        List<ChangedMethod> methods = new ArrayList<>();
+        findings.forEach(finding -> finding.visit(new Finding.Visitor<>(hot::add, reads::add, methods::add)));
+        return new Upgrade(jars, notes, methods, benchmarksOverBudget, background, reads, hot, shard);
     }
 
     /** The union of both, without duplicates. */
     Upgrade with(Upgrade other) {
-        Set<List<Object>> seen = new HashSet<>();
-        Map<MethodKey, HotMethod> hot = new TreeMap<>();
-        union(hotMethods, other.hotMethods).forEach(each -> hot.merge(each.method(), each, HotMethod::plus));
+        Map<Object, Finding> all = new LinkedHashMap<>();
+        union(findings(), other.findings()).forEach(each -> all.merge(each.identity(), each, Finding::plus));
         return new Upgrade(
-                union(jars, other.jars),
-                union(notes, other.notes),
-                union(changedMethods, other.changedMethods),
-                union(benchmarksOverBudget, other.benchmarksOverBudget),
-                union(background, other.background),
-                union(queries, other.queries).stream()
-                        .filter(each -> seen.add(each.identity()))
-                        .toList(),
-                List.copyOf(hot.values()),
-                Optional.empty());
+                        union(jars, other.jars),
+                        union(notes, other.notes),
+                        List.of(),
+                        union(benchmarksOverBudget, other.benchmarksOverBudget),
+                        union(background, other.background))
+                .withFindings(all.values());
     }
 
     private static <T> List<T> union(List<T> one, List<T> other) {

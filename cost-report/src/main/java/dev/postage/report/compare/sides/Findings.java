@@ -1,9 +1,8 @@
 package dev.postage.report.compare.sides;
 
 import dev.postage.report.document.Account;
-import dev.postage.report.document.HotMethod;
+import dev.postage.report.document.Finding;
 import dev.postage.report.document.MeasuredPlaces;
-import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.PlainText;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -37,8 +35,7 @@ public final class Findings {
     private final Set<String> uncheckedModules = new TreeSet<>();
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
-    private final List<QueryFinding> queries = new ArrayList<>();
-    private final List<HotMethod> hotMethods = new ArrayList<>();
+    private final List<Finding> inCode = new ArrayList<>();
     private int announced;
     private Upgrade differences = new Upgrade(List.of(), List.of());
     private UnaryOperator<ReportDocument> settlement = UnaryOperator.identity();
@@ -104,14 +101,9 @@ public final class Findings {
         return uncheckedModules;
     }
 
-    /** What the tests have shown about loops and queries, to which callers add. */
-    public List<QueryFinding> queries() {
-        return queries;
-    }
-
-    /** What the hot methods cost, to which callers add. */
-    public List<HotMethod> hotMethods() {
-        return hotMethods;
+    /** Adds what the tests have shown about the code, apart from the changed methods that {@link #finish} is told. */
+    public void addAll(List<? extends Finding> found) {
+        inCode.addAll(found);
     }
 
     /** Adds the names of benchmarks that the budget did not pay for. */
@@ -180,17 +172,9 @@ public final class Findings {
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-        return settlement.apply(MeasuredPlaces.applyTo(new Account(merged())
-                .lacking(List.copyOf(uncheckedModules))
-                .of(new Upgrade(
-                        differences.jars(),
-                        all,
-                        differences.changedMethods(),
-                        overBudget,
-                        background,
-                        queries,
-                        hotMethods,
-                        Optional.empty()))));
+        Upgrade sides = new Upgrade(differences.jars(), all, differences.changedMethods(), overBudget, background);
+        return settlement.apply(MeasuredPlaces.applyTo(
+                new Account(merged()).lacking(List.copyOf(uncheckedModules)).of(Finding.addAll(sides, inCode))));
     }
 
     private static ReportDocument of(List<ScenarioResult> results) {

@@ -69,8 +69,7 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         noteUnsettled(answers, suspects).ifPresent(findings.notes()::add);
         noteOldVersions(old, verdicts, findings);
         if (!comparison.hot().all().isEmpty()) {
-            findings.hotMethods()
-                    .addAll(HotSummary.of(comparison, answers.ofHotMethods()).methods());
+            findings.addAll(HotSummary.of(comparison, answers.ofHotMethods()).methods());
         }
         return new Settled(verdicts, List.of(inTests(verdicts, old), compared));
     }

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.format.Finding.Place;
+import dev.postage.report.document.section.comparison.Annotation;
+import dev.postage.report.document.section.comparison.Annotation.Place;
 import dev.postage.report.files.Sha256;
 import dev.postage.report.runs.SourceNames;
 import java.nio.charset.StandardCharsets;
@@ -20,31 +21,31 @@ public final class CodeQualityJson {
     public static String render(ReportDocument report, SourceLookup sources) {
         ArrayNode issues = JsonNodeFactory.instance.arrayNode();
         Map<String, Integer> occurrences = new HashMap<>();
-        for (Finding finding : Findings.of(report)) {
-            String identity = identity(finding);
+        for (Annotation annotation : Annotations.of(report)) {
+            String identity = identity(annotation);
             ObjectNode issue = issues.addObject()
-                    .put("description", String.join("; ", finding.sentences()))
+                    .put("description", String.join("; ", annotation.sentences()))
                     .put("check_name", "postage")
                     .put("fingerprint", digest(identity + " " + occurrences.merge(identity, 1, Integer::sum)))
-                    .put("severity", finding.level().severity);
+                    .put("severity", annotation.level().severity());
             issue.putObject("location")
-                    .put("path", path(finding.place(), sources))
+                    .put("path", path(annotation.place(), sources))
                     .putObject("lines")
-                    .put("begin", finding.place().line());
+                    .put("begin", annotation.place().line());
         }
         return issues.toPrettyString() + "\n";
     }
 
     /** GitLab tells new issues from known ones by this, so it has neither a line number nor a cost. */
-    private static String identity(Finding finding) {
-        Place place = finding.place();
-        return SourceNames.stable(place.className() + "#" + place.method() + " " + finding.action());
+    private static String identity(Annotation annotation) {
+        Place place = annotation.place();
+        return SourceNames.stable(place.className() + "#" + place.method() + " " + annotation.action());
     }
 
     /** GitLab drops an issue without a path, so a file that is not in the repository gets the folders of its package. */
     private static String path(Place place, SourceLookup sources) {
         String folders = place.className().substring(0, place.className().lastIndexOf('.') + 1);
-        return place.path(sources).orElse(folders.replace('.', '/') + place.file());
+        return sources.find(place.className(), place.file()).orElse(folders.replace('.', '/') + place.file());
     }
 
     private static String digest(String text) {

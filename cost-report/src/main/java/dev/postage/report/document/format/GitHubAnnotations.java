@@ -1,6 +1,7 @@
 package dev.postage.report.document.format;
 
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.section.comparison.Annotation;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,12 +22,12 @@ public final class GitHubAnnotations {
 
     /** An error for the first line of each failure, warnings for the others, then the notices. Each command ends with a line feed. */
     public static String render(ReportDocument report, SourceLookup sources) {
-        List<Finding> findings = Findings.of(report);
-        return Stream.of(Finding.Level.values())
-                .flatMap(level -> findings.stream()
-                        .filter(finding -> finding.level() == level)
+        List<Annotation> annotations = Annotations.of(report);
+        return Stream.of(Annotation.Level.values())
+                .flatMap(level -> annotations.stream()
+                        .filter(annotation -> annotation.level() == level)
                         .limit(MOST))
-                .map(finding -> command(finding, sources))
+                .map(annotation -> command(annotation, sources))
                 .collect(Collectors.joining());
     }
 
@@ -35,14 +36,14 @@ public final class GitHubAnnotations {
         return COMMAND.matcher(text).replaceAll("$1: ").replace(OLDER_COMMAND, "## [");
     }
 
-    private static String command(Finding finding, SourceLookup sources) {
-        String place = finding.place()
-                .path(sources)
+    private static String command(Annotation annotation, SourceLookup sources) {
+        String place = sources.find(
+                        annotation.place().className(), annotation.place().file())
                 .map(path ->
-                        "file=" + property(path) + ",line=" + finding.place().line() + ",")
+                        "file=" + property(path) + ",line=" + annotation.place().line() + ",")
                 .orElse("");
-        return "::" + finding.level().command + " " + place + "title=" + property(finding.title()) + "::"
-                + message(String.join("\n", finding.sentences())) + "\n";
+        return "::" + annotation.level().command() + " " + place + "title=" + property(annotation.title()) + "::"
+                + message(String.join("\n", annotation.sentences())) + "\n";
     }
 
     private static String property(String text) {

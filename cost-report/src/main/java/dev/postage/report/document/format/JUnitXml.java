@@ -1,16 +1,11 @@
 package dev.postage.report.document.format;
 
-import dev.postage.report.document.ChangedMethod;
-import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.Measured;
-import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportDocument.Entry;
 import dev.postage.report.document.ReportDocument.Failure;
 import dev.postage.report.document.TestSuite;
-import dev.postage.report.document.section.comparison.HotSections;
-import dev.postage.report.document.section.comparison.QuerySections;
-import dev.postage.report.document.text.ChangedMethodWords;
+import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.verdict.ExitCode;
@@ -53,25 +48,9 @@ public final class JUnitXml {
         List<TestCase> cases = Stream.of(
                         report.scenarios().stream().map(entry -> testCase(entry, report.fingerprint())),
                         report.suites().stream().map(suite -> testCase(suite, report)),
-                        HotMethod.in(report).stream()
-                                .filter(HotMethod::fails)
-                                .map(method ->
-                                        new TestCase(method.name(), Outcome.FAILURE, HotSections.summary(method), "")),
-                        QueryFinding.in(report).stream()
-                                .filter(QueryFinding::fails)
-                                .map(query -> new TestCase(
-                                        query.waste().line().position(),
-                                        Outcome.FAILURE,
-                                        String.join(" ", QuerySections.sentences(query.waste())),
-                                        "")),
-                        ChangedMethod.in(report).stream()
-                                .filter(ChangedMethod::fails)
-                                .map(ChangedMethodWords::new)
-                                .map(method -> new TestCase(
-                                        method.name(),
-                                        Outcome.FAILURE,
-                                        method.doubling().orElse("").strip(),
-                                        "")))
+                        FindingView.of(report).stream()
+                                .flatMap(FindingView::failures)
+                                .map(failure -> new TestCase(failure.name(), Outcome.FAILURE, failure.message(), "")))
                 .flatMap(each -> each)
                 .toList();
         xml.writeStartElement("testsuite");

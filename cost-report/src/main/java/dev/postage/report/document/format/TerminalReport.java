@@ -1,7 +1,6 @@
 package dev.postage.report.document.format;
 
-import dev.postage.report.document.HotMethod;
-import dev.postage.report.document.QueryFinding;
+import dev.postage.report.document.Finding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Page;
@@ -143,8 +142,7 @@ public final class TerminalReport {
         if ((failures > 0 || onlyTests || (report.hasOnlySuites() && ReportSections.hasNotices(report)))
                 && report.timings().isEmpty()) {
             boolean twoKinds = failures > 1
-                    && (QueryFinding.in(report).stream().anyMatch(QueryFinding::fails)
-                            || HotMethod.in(report).stream().anyMatch(HotMethod::fails));
+                    && Finding.in(report).stream().anyMatch(finding -> finding.fails() && !finding.followsRows());
             return Screen.fit(!onlyTests ? parts : twoKinds ? 2 : 1, body, ending);
         }
         List<Section> withoutLines = decisions.subList(verbosity.lines() > 0 ? 1 : 0, decisions.size());

@@ -1,17 +1,14 @@
 package dev.postage.report.document.section;
 
-import dev.postage.report.document.ChangedMethod;
-import dev.postage.report.document.HotMethod;
+import dev.postage.report.document.Finding;
 import dev.postage.report.document.Judgement;
-import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.section.comparison.HotSections;
-import dev.postage.report.document.section.comparison.QuerySections;
+import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.text.CauseFormatter;
-import dev.postage.report.document.text.ChangedMethodWords;
 import dev.postage.report.document.text.Headline;
 import dev.postage.report.verdict.ExitCode;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The gist of an unfinished report. The results must be escaped before they are printed. */
@@ -30,21 +27,23 @@ public final class EarlyVerdict {
                 .filter(suite -> suite.outcome() == ExitCode.LIMIT_BREACHED)
                 .flatMap(suite -> suite.causes().stream())
                 .map(cause -> CauseFormatter.name(cause.code()) + formatter.afterName(cause));
-        Stream<String> methods = ChangedMethod.in(report).stream()
-                .filter(ChangedMethod::fails)
-                .map(ChangedMethodWords::new)
-                .flatMap(words -> words.doubling().map(text -> words.name() + text).stream());
         Stream<String> scenarios = report.measured().stream()
                 .filter(measured -> measured.verdict() == Judgement.Word.BREACH)
                 .map(measured -> measured.name() + ": " + Headline.of(measured));
         Stream<String> failed = report.failed().stream().map(failure -> failure.name() + ": " + failure.failure());
-        Stream<String> queries = QueryFinding.in(report).stream()
-                .filter(QueryFinding::fails)
-                .map(query -> QuerySections.sentences(query.waste()).get(0));
-        Stream<String> hot =
-                HotMethod.in(report).stream().filter(HotMethod::fails).map(HotSections::summary);
-        return Stream.of(hot, queries, causes, methods, scenarios, failed)
+        return Stream.of(
+                        gists(report, Predicate.not(Finding::followsRows)),
+                        causes,
+                        gists(report, Finding::followsRows),
+                        scenarios,
+                        failed)
                 .flatMap(sentences -> sentences)
                 .toList();
+    }
+
+    private static Stream<String> gists(ReportDocument report, Predicate<Finding> chosen) {
+        return FindingView.of(report, chosen).stream()
+                .flatMap(FindingView::failures)
+                .map(FindingView.Failure::gist);
     }
 }

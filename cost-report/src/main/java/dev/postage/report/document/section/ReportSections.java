@@ -2,9 +2,8 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
-import dev.postage.report.document.HotMethod;
+import dev.postage.report.document.Finding;
 import dev.postage.report.document.Judgement.Word;
-import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Prominence;
@@ -13,10 +12,8 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.AcceptSections;
 import dev.postage.report.document.section.comparison.ChangeSections;
-import dev.postage.report.document.section.comparison.ChangedMethodSections;
 import dev.postage.report.document.section.comparison.ComparisonSection;
-import dev.postage.report.document.section.comparison.HotSections;
-import dev.postage.report.document.section.comparison.QuerySections;
+import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.section.comparison.UpgradeSections;
 import dev.postage.report.document.section.diagnosis.FailureSection;
 import dev.postage.report.document.section.diagnosis.GrowthSections;
@@ -79,9 +76,7 @@ public final class ReportSections {
             boolean withRest) {
         ReportDocument report = new Account(labelled).withoutLoneLabel();
         List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report, failures(report) == 0)));
-        sections.addAll(HotSections.of(report));
-        sections.addAll(QuerySections.of(report));
-        sections.addAll(new ChangedMethodSections(report).sections());
+        FindingView.of(report).forEach(view -> sections.addAll(view.sections()));
         sections.addAll(notices(report, verbosity));
         sections.addAll(lines);
         List<TestedLineSections> tested = TestedLineSections.of(report);
@@ -179,9 +174,7 @@ public final class ReportSections {
                         .filter(measured -> measured.verdict().exitCode() != ExitCode.WITHIN_LIMITS)
                         .count()
                 + SuiteFailures.count(report)
-                + HotMethod.in(report).stream().filter(HotMethod::fails).count()
-                + QueryFinding.in(report).stream().filter(QueryFinding::fails).count()
-                + ChangedMethod.in(report).stream().filter(ChangedMethod::fails).count();
+                + Finding.in(report).stream().filter(Finding::fails).count();
     }
 
     /** Whether any change made a suite more expensive without failing a test. */
@@ -193,19 +186,14 @@ public final class ReportSections {
 
     /** Whether the report compares two commits, and has found nothing that the author should look at. */
     public static boolean isHarmless(ReportDocument report) {
-        List<ChangedMethod> methods = ChangedMethod.in(report);
         Account account = new Account(report);
-        return (comparesCommits(report) || !methods.isEmpty())
+        return (comparesCommits(report) || !ChangedMethod.in(report).isEmpty())
                 && report.exitCode() == 0
                 && !hasNotices(report)
-                && QueryFinding.in(report).isEmpty()
-                && HotMethod.in(report).stream().noneMatch(HotMethod::isReached)
+                && Finding.in(report).stream().noneMatch(Finding::needsAttention)
                 && account.acceptances().isEmpty()
                 && account.largeGrowth().findAny().isEmpty()
-                && report.measured().stream().noneMatch(row -> Account.of(row) == Account.Result.NOTICE)
-                && methods.stream()
-                        .allMatch(method ->
-                                method.doubled().isEmpty() && method.advice().isEmpty());
+                && report.measured().stream().noneMatch(row -> Account.of(row) == Account.Result.NOTICE);
     }
 
     /** Whether the report compares the ordinary tests of two commits. */

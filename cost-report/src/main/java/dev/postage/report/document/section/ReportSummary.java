@@ -1,16 +1,13 @@
 package dev.postage.report.document.section;
 
-import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.document.Account;
-import dev.postage.report.document.ChangedMethod;
-import dev.postage.report.document.HotMethod;
+import dev.postage.report.document.Finding;
 import dev.postage.report.document.Judgement;
-import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Tone;
-import dev.postage.report.document.section.comparison.HotSections;
+import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.section.suite.SuiteSummary;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
@@ -19,16 +16,15 @@ import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.accept.Acceptance;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The overall result of a report, for its headline and its last line. */
 final class ReportSummary {
-    /** A pass mentions the changed methods that grew this much, so that it does not read as an all-clear. */
-    private static final int NOTABLE_PERCENT = 5;
-
     private ReportSummary() {}
 
     static String headline(ReportDocument report) {
@@ -43,31 +39,28 @@ final class ReportSummary {
                                 ? "Some costs were not checked"
                                 : accepted(report) > 0
                                         ? "Higher costs were accepted"
-                                        : anyDoubled(report)
-                                                ? doubling(report)
-                                                : anyReadsMore(report)
-                                                        ? "A query reads more rows"
-                                                        : "All limits are met";
-            case LIMIT_BREACHED -> breach(report);
+                                        : ofFindings(report, false).orElse("All limits are met");
+            case LIMIT_BREACHED ->
+                ofFindings(report, true)
+                        .orElse(
+                                report.suites().isEmpty()
+                                        ? "A message costs more than its limit"
+                                        : "A limit is broken");
             case NOT_COMPARABLE -> "Some costs could not be checked";
             case IMPROVED -> "Messages cost less than before";
             default -> "Not everything could be measured";
         };
     }
 
-    private static String breach(ReportDocument report) {
-        if (QueryFinding.in(report).stream().anyMatch(QueryFinding::fails)) {
-            return "A read grows with the data";
-        }
-        return report.suites().isEmpty() || HotMethod.in(report).stream().anyMatch(HotMethod::fails)
-                ? "A message costs more than its limit"
-                : "A limit is broken";
+    private static Optional<String> ofFindings(ReportDocument report, boolean failing) {
+        return views(report).flatMap(view -> view.headline(failing).stream()).findFirst();
     }
 
-    private static String doubling(ReportDocument report) {
-        return ChangedMethod.in(report).stream().anyMatch(ChangedMethod::takesNewLock)
-                ? "A changed method takes a new lock"
-                : "A changed method costs at least twice as much";
+    /** The sections lead from a message to the changed code, whereas the summary starts with that code. */
+    private static Stream<FindingView> views(ReportDocument report) {
+        List<FindingView> views = new ArrayList<>(FindingView.of(report));
+        Collections.reverse(views);
+        return views.stream();
     }
 
     static Tone tone(ReportDocument report) {
@@ -78,8 +71,7 @@ final class ReportSummary {
             case WITHIN_LIMITS ->
                 anyUnchecked(report)
                                 || accepted(report) > 0
-                                || anyDoubled(report)
-                                || anyReadsMore(report)
+                                || ofFindings(report, false).isPresent()
                                 || new Account(report).largeGrowth().findAny().isPresent()
                         ? Tone.WARNING
                         : Tone.GOOD;
@@ -98,15 +90,6 @@ final class ReportSummary {
         return report.exitCode() == 0 && !anyUnchecked(report) && results.equals(List.of(Account.Result.NO_LIMITS));
     }
 
-    private static boolean anyDoubled(ReportDocument report) {
-        return ChangedMethod.in(report).stream()
-                .anyMatch(method -> method.doubled().isPresent() || method.repeatsMock());
-    }
-
-    private static boolean anyReadsMore(ReportDocument report) {
-        return QueryFinding.in(report).stream().anyMatch(QueryFinding::readsMore);
-    }
-
     private static long accepted(ReportDocument report) {
         return new Account(report)
                 .acceptances().stream().filter(Acceptance::accepted).count();
@@ -114,9 +97,7 @@ final class ReportSummary {
 
     private static boolean anyUnchecked(ReportDocument report) {
         return UncheckedLimits.any(report)
-                || HotMethod.in(report).stream()
-                        .flatMap(method -> method.costs().stream())
-                        .anyMatch(HotMethod.Cost::varies)
+                || Finding.in(report).stream().anyMatch(Finding::varies)
                 || !new Account(report).uncheckedModules().isEmpty()
                 || !new Account(report).missingTests().isEmpty()
                 || !new Account(report).unmeasuredMethods().isEmpty()
@@ -165,31 +146,13 @@ final class ReportSummary {
         if (!account.benchmarksOverBudget().isEmpty()) {
             parts.add(PlainText.counted(account.benchmarksOverBudget().size(), "benchmark") + " not checked");
         }
-        HotSections.counts(report).ifPresent(parts::add);
+        views(report).forEach(view -> view.checked().ifPresent(parts::add));
         int changed = account.changedMethods().size();
         if (changed > 0) {
             parts.add(PlainText.counted(changed, "changed method") + ": " + methodCounts(account, changed, inShard));
         }
-        long higher = ChangedMethod.in(report).stream()
-                .filter(method -> method.doubled().isPresent()
-                        || method.costs().stream().anyMatch(cost -> !cost.moved() && cost.percent() >= NOTABLE_PERCENT))
-                .count();
-        if (higher > 0
-                && (report.exitCode() == 0 || ChangedMethod.in(report).stream().anyMatch(ChangedMethod::fails))) {
-            parts.add(PlainText.counted(higher, changed > 0 ? "method" : "changed method")
-                    + (higher == 1 ? " costs more" : " cost more"));
-        }
-        parts.addAll(queryCount(report, ItemWaste.READ, "new N+1 read"));
-        parts.addAll(queryCount(report, QueryFinding.LOST_CONDITION, "lost condition"));
+        views(report).forEach(view -> parts.addAll(view.counts()));
         return String.join("; ", parts);
-    }
-
-    private static List<String> queryCount(ReportDocument report, String rule, String noun) {
-        long count = QueryFinding.in(report).stream()
-                .filter(query -> query.waste().rule().equals(rule)
-                        && (query.fails() || query.acceptance().isEmpty()))
-                .count();
-        return count == 0 ? List.of() : List.of(PlainText.counted(count, noun));
     }
 
     private static String methodCounts(Account account, int changed, boolean inShard) {

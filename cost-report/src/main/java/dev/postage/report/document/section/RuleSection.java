@@ -1,6 +1,6 @@
 package dev.postage.report.document.section;
 
-import dev.postage.report.document.HotMethod;
+import dev.postage.report.document.Finding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Content;
@@ -31,11 +31,10 @@ final class RuleSection {
                                     .add(test.name())));
             suite.checked().gapRules().forEach(rule -> rows.putIfAbsent(rule, List.of()));
         }
-        HotMethod.in(report)
-                .forEach(method -> method.costs()
-                        .forEach(cost -> cost.rule()
-                                .ifPresent(rule -> rows.computeIfAbsent(rule, any -> new ArrayList<>())
-                                        .add(method.name() + " in " + cost.in()))));
+        Finding.in(report).stream()
+                .flatMap(Finding::rules)
+                .forEach(rule -> rows.computeIfAbsent(rule.getKey(), any -> new ArrayList<>())
+                        .add(rule.getValue()));
         Content content = new Content();
         SuiteRules.all().filter(rule -> rows.containsKey(rule.name())).forEach(rule -> {
             boolean gap = report.suites().stream()

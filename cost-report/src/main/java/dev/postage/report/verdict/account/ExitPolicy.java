@@ -77,8 +77,8 @@ public record ExitPolicy(
         return stillBroken ? before : otherwise;
     }
 
-    /** The exit code of a changed method, given whether its doubling or its way of reading fails. */
-    public static ExitCode ofMethod(boolean fails) {
+    /** The exit code of a finding in the code, such as a doubled method. */
+    public static ExitCode ofFinding(boolean fails) {
         return fails ? ExitCode.LIMIT_BREACHED : ExitCode.WITHIN_LIMITS;
     }
 

@@ -65,7 +65,7 @@ final class SizeReportTest {
         assertThat(text(report).lines()).hasSizeLessThanOrEqualTo(25).allMatch(line -> line.length() <= 120);
         assertThat(text(report)).doesNotContain("Methods that grew");
         assertThat(TestOutput.render(report)).startsWith(opening.replace("²", "^2"));
-        assertThat(Findings.of(report)).singleElement().satisfies(finding -> {
+        assertThat(Annotations.of(report)).singleElement().satisfies(finding -> {
             assertThat(finding.place().line()).isEqualTo(31);
             assertThat(finding.sentences()).containsExactly(opening);
         });

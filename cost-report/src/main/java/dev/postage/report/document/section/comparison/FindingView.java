@@ -1,0 +1,59 @@
+package dev.postage.report.document.section.comparison;
+
+import dev.postage.report.document.Finding;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Section;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** How every format shows the {@link Finding}s of one kind in a report. Texts must be escaped before they are printed. */
+public interface FindingView {
+    /**
+     * A finding that fails.
+     *
+     * @param name that of its test case
+     * @param message what follows that name
+     * @param gist one line that can be read without the name
+     */
+    record Failure(String name, String message, String gist) {}
+
+    /** A view for each kind that the report has, in the order of their sections. */
+    static List<FindingView> of(ReportDocument report) {
+        return of(report, any -> true);
+    }
+
+    /** The same for the kinds of the chosen findings. */
+    static List<FindingView> of(ReportDocument report, Predicate<Finding> chosen) {
+        Finding.Visitor<FindingView> views = new Finding.Visitor<>(
+                any -> new HotView(report), any -> new QueryView(report), any -> new ChangedMethodView(report));
+        Set<Class<?>> seen = new HashSet<>();
+        return Finding.in(report).stream()
+                .filter(finding -> chosen.test(finding) && seen.add(finding.getClass()))
+                .map(finding -> finding.visit(views))
+                .toList();
+    }
+
+    /** For the terminal, Markdown and HTML. */
+    List<Section> sections();
+
+    /** For JUnit XML and the early verdict. */
+    Stream<Failure> failures();
+
+    /** For GitHub and GitLab. */
+    Stream<Annotation> annotations();
+
+    /** The headline of a report that fails, or of one that passes; empty if this kind suggests none. */
+    Optional<String> headline(boolean failing);
+
+    /** For the last line of the report, such as {@code 1 new N+1 read}. */
+    List<String> counts();
+
+    /** What the last line says before the changed methods, if this kind is checked even when nothing is found. */
+    default Optional<String> checked() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.postage.report.document.section.comparison;
+
+import dev.postage.report.cost.waste.ItemWaste;
+import dev.postage.report.document.QueryFinding;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.text.PlainText;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Shows the new calls for each item and the lost conditions. */
+record QueryView(ReportDocument report) implements FindingView {
+    @Override
+    public List<Section> sections() {
+        return QuerySections.of(report);
+    }
+
+    @Override
+    public Stream<Failure> failures() {
+        return QueryFinding.in(report).stream().filter(QueryFinding::fails).map(query -> {
+            List<String> sentences = QuerySections.sentences(query.waste());
+            return new Failure(query.waste().line().position(), String.join(" ", sentences), sentences.get(0));
+        });
+    }
+
+    @Override
+    public Stream<Annotation> annotations() {
+        return QueryFinding.in(report).stream()
+                .filter(query -> !query.waste().line().file().isEmpty())
+                .map(query -> new Annotation(
+                        Annotation.Place.of(query.waste().line()),
+                        query.waste().line().description(),
+                        List.of(query.cause()),
+                        QuerySections.sentences(query.waste()),
+                        query.fails() ? Annotation.Level.CULPRIT : Annotation.Level.NOTICE));
+    }
+
+    @Override
+    public Optional<String> headline(boolean failing) {
+        return QueryFinding.in(report).stream()
+                .filter(failing ? QueryFinding::fails : QueryFinding::readsMore)
+                .findAny()
+                .map(any -> failing ? "A read grows with the data" : "A query reads more rows");
+    }
+
+    @Override
+    public List<String> counts() {
+        return Stream.concat(
+                        count(ItemWaste.READ, "new N+1 read"), count(QueryFinding.LOST_CONDITION, "lost condition"))
+                .toList();
+    }
+
+    private Stream<String> count(String rule, String noun) {
+        long count = QueryFinding.in(report).stream()
+                .filter(query -> query.waste().rule().equals(rule)
+                        && (query.fails() || query.acceptance().isEmpty()))
+                .count();
+        return count == 0 ? Stream.empty() : Stream.of(PlainText.counted(count, noun));
+    }
+}
