@@ -38,16 +38,20 @@ public final class AcceptedReport {
                 report.measured().stream().map(AcceptedReport::growthOf),
                 report.suites().stream().map(AcceptedReport::growthOf));
         List<Excess> ofRows = growth.flatMap(each -> each.values().stream()).toList();
-        Map<Boolean, List<Excess>> following = Finding.in(report).stream()
-                .collect(Collectors.partitioningBy(
-                        Finding::followsRows, Collectors.flatMapping(Finding::excess, Collectors.toList())));
-        ofFindings.addAll(following.get(false));
-        Set<String> causes = Stream.concat(ofRows.stream(), ofFindings.stream())
+        List<Finding> findings = Finding.in(report);
+        Set<String> causes = Stream.concat(
+                        ofRows.stream(),
+                        findings.stream()
+                                .filter(finding -> !finding.followsRows())
+                                .flatMap(Finding::excess))
                 .flatMap(each -> each.causes().stream())
                 .collect(Collectors.toSet());
-        following.get(true).stream()
-                .filter(each -> !causes.containsAll(each.causes()))
-                .forEach(ofFindings::add);
+        for (Finding finding : findings) {
+            finding.excessInRows()
+                    .filter(each -> !causes.containsAll(each.causes()))
+                    .forEach(ofFindings::add);
+            finding.excess().forEach(ofFindings::add);
+        }
         this.acceptor = new Acceptor(Stream.concat(ofRows.stream(), ofFindings.stream()), lines, upgrades(report));
     }
 

@@ -174,13 +174,11 @@ public record ChangedMethod(
         return AcceptLine.nameOf(code.className(), code.method());
     }
 
-    /** The growth that fails, per call of the earlier side. */
-    private Excess growth() {
-        MetricId metric = doubled.orElseThrow();
-        Totals before = costs.get(0).before().orElseThrow();
+    /** Its growth, per call of the earlier side. */
+    private Excess growth(Compared cost, MetricId metric) {
+        Totals before = cost.before().orElseThrow();
         Amount now = new Amount(
-                costs.get(0).after().in(metric),
-                costs.get(0).isPerCall() ? costs.get(0).after().calls() : before.calls());
+                cost.after().in(metric), cost.isPerCall() ? cost.after().calls() : before.calls());
         return new Excess(
                 cause(),
                 List.of(cause()),
@@ -194,14 +192,29 @@ public record ChangedMethod(
                         LimitCheck.Outcome.BROKEN));
     }
 
+    /** No row shows the work of background threads, so a ceiling must cover it whatever else has grown. */
     @Override
     public Stream<Excess> excess() {
-        return fails ? Stream.of(growth()) : Stream.empty();
+        return costs.stream()
+                .filter(cost -> fails && cost.in().equals(MethodWorkload.BACKGROUND))
+                .flatMap(cost -> cost.equals(costs.get(0))
+                        ? Stream.of(growth(cost, doubled.orElseThrow()))
+                        : cost.percent() >= 100 ? Stream.of(growth(cost, Metric.INSTRUCTIONS)) : Stream.empty());
+    }
+
+    @Override
+    public Stream<Excess> excessInRows() {
+        return costs.stream()
+                .limit(1)
+                .filter(cost -> fails && !cost.in().equals(MethodWorkload.BACKGROUND))
+                .map(cost -> growth(cost, doubled.orElseThrow()));
     }
 
     @Override
     public ChangedMethod decided(Function<Excess, Optional<Acceptance>> decision) {
-        Optional<Acceptance> own = excess().findFirst().flatMap(decision);
+        Optional<Acceptance> own = Stream.concat(excessInRows(), excess())
+                .flatMap(each -> decision.apply(each).stream())
+                .findFirst();
         return new ChangedMethod(
                 code, costs, doubled, own.filter(it -> !it.accepted()).isPresent(), own, lines, advice, source);
     }

@@ -43,7 +43,12 @@ public sealed interface Finding permits HotMethod, QueryFinding, ChangedMethod {
     /** The growth that a commit message must accept for it to pass. */
     Stream<Excess> excess();
 
-    /** A copy with the decision on each {@link #excess}. One without a decision is left to the rows. */
+    /** Further growth, which the rows can show too. It is left to any row or other kind that blames its cause. */
+    default Stream<Excess> excessInRows() {
+        return Stream.empty();
+    }
+
+    /** A copy with the decision on each excess. One without a decision is left to the rows. */
     Finding decided(Function<Excess, Optional<Acceptance>> decision);
 
     /** The decisions that it has got. */
@@ -62,7 +67,7 @@ public sealed interface Finding permits HotMethod, QueryFinding, ChangedMethod {
         return this;
     }
 
-    /** Whether the rows can show the same growth. If they blame its cause, they decide it and are reported first. */
+    /** Whether it says less than the rows do about the same cause, so that they are reported first. */
     default boolean followsRows() {
         return false;
     }

@@ -61,8 +61,7 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
                                     .applyTo(verdicts.get(module))
                             : question.verdict());
         }
-        BackgroundSuspects suspects =
-                answers.background().without(verdicts.values().stream().flatMap(verdict -> verdict.causes().stream()));
+        BackgroundSuspects suspects = answers.background();
         MethodWorkload compared = suspects.applyTo(onOtherThreads);
         verdicts.replaceAll((module, verdict) ->
                 verdict.withBackground(background.compared(verdict.cost().code(), compared)));

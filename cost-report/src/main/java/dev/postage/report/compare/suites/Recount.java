@@ -102,8 +102,7 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
 
     private Questions play(Round round, Questions questions)
             throws LaunchException, IOException, LimitException, InterruptedException {
-        BackgroundSuspects background =
-                questions.background().without(questions.ofRows().stream().flatMap(RowQuestion::confirmedCauses));
+        BackgroundSuspects background = questions.background();
         Plan plan = plan(round, questions);
         List<ModuleVerdict> inBackground = isDue(plan, background)
                 ? questions.inBackground().stream()
@@ -142,11 +141,11 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
         return new Plan(round, oldTests, questions.all().anyMatch(each -> isDue(alone, each)));
     }
 
-    /** Whether only hot methods ask for their classes, while whole modules have to run in any case. */
+    /** Whether whole modules have to run in any case: for the background, or if only hot methods ask, for those. */
     private boolean savesNothing(Plan plan, Questions questions) {
-        return questions.ofRows().stream().noneMatch(each -> isDue(plan, each))
-                && (!questions.background().open().isEmpty()
-                        || questions
+        return !questions.background().open().isEmpty()
+                || (questions.ofRows().stream().noneMatch(each -> isDue(plan, each))
+                        && questions
                                 .all()
                                 .anyMatch(each -> each.isOpenInBackground()
                                         || due(plan, each).size() < each.open().size()));

@@ -1,7 +1,6 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
@@ -11,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The rows of a module that are about to fail.
@@ -57,10 +55,5 @@ record RowQuestion(ModuleVerdict first, List<JudgedTest> rows, boolean ofOldTest
         return rows.stream().allMatch(rerun::confirms)
                 ? first.verdict()
                 : first.judge().judge(rerun);
-    }
-
-    Stream<GrowthCause> confirmedCauses() {
-        return first.verdict().causes().stream()
-                .filter(cause -> cause.tests().stream().anyMatch(new Rerun.OfBothCommits(second)::confirms));
     }
 }

@@ -3,7 +3,6 @@ package dev.postage.report.verdict.account;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The changed methods that fail by the {@link BackgroundRule} if their growth repeats.
@@ -28,16 +26,6 @@ public record BackgroundSuspects(Set<MethodKey> open, Set<MethodKey> repeated, b
                         .allMatch(row ->
                                 row.cost().row().isRequest() || suite.account().doesSameWork(row)));
         return new BackgroundSuspects(methods, Set.of(), sameTests, strict);
-    }
-
-    /** Without the methods that already fail a test. */
-    public BackgroundSuspects without(Stream<GrowthCause> causes) {
-        Set<MethodKey> failing = causes.map(cause -> cause.change().key()).collect(Collectors.toSet());
-        return new BackgroundSuspects(
-                filter(open, method -> !failing.contains(method)),
-                filter(repeated, method -> !failing.contains(method)),
-                sameTests,
-                strict);
     }
 
     /** After a second run of the same tests at both commits. */
