@@ -37,6 +37,7 @@ public record ProjectCopy(Path root, IncludedFiles included) {
      * @param top the top folder of the build that the user's directory is in
      * @param patterns those of {@code --include}
      * @param notes is told what the copy lacks
+     * @throws LaunchException if no commit has the project and it exceeds the {@link CopyLimit}, or Git fails
      */
     public static ProjectCopy of(
             Path directory, Path top, List<String> patterns, Path scratch, Cleanup cleanup, Consumer<String> notes)
@@ -66,8 +67,9 @@ public record ProjectCopy(Path root, IncludedFiles included) {
             repository.get().missingFiles().ifPresent(notes);
             return new ProjectCopy(root, repository.get().included());
         }
+        List<Path> files = CopyLimit.DEFAULT.list(top, path -> !path.equals(scratch) && isSource(top, path, ignored));
         ProjectCopy copy = new ProjectCopy(root, IncludedFiles.find(ProjectCopy::matching, directory, top, patterns));
-        copy.fill(FileTree.entries(top, path -> !path.equals(scratch) && isSource(top, path, ignored)), notes);
+        copy.fill(files, notes);
         return copy;
     }
 

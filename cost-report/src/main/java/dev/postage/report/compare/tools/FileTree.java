@@ -62,14 +62,21 @@ public final class FileTree {
      */
     public static List<Path> entries(Path path, Predicate<Path> filter) {
         List<Path> entries = new ArrayList<>(List.of(path));
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> children = Files.list(path)) {
-                children.filter(filter).sorted().forEach(child -> entries.addAll(entries(child, filter)));
-            } catch (IOException | UncheckedIOException unreadable) {
-                // such as the volume of a database
-            }
-        }
+        children(path, filter, Long.MAX_VALUE).forEach(child -> entries.addAll(entries(child, filter)));
         return entries;
+    }
+
+    /** Up to {@code most} entries of a folder that pass a filter, sorted; none for a link or an unreadable folder. */
+    public static List<Path> children(Path path, Predicate<Path> filter, long most) {
+        if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            return List.of();
+        }
+        try (Stream<Path> children = Files.list(path)) {
+            return children.filter(filter).limit(most).sorted().toList();
+        } catch (IOException | UncheckedIOException unreadable) {
+            // such as the volume of a database
+            return List.of();
+        }
     }
 
     /** The name of a file or folder, with a SHA-256 digest of its content. The path need not exist. */

@@ -76,6 +76,15 @@ final class ProjectCopyTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {NO_GIT, NO_COMMIT})
+    void refusesAHugeFolderBeforeCopyingAnything(String setup) throws Exception {
+        sh(setup + " && truncate -s 2001M film");
+
+        assertThatThrownBy(this::copy).hasMessageContainingAll("more than 2,000 MB", "commit the project to Git");
+        assertThat(scratch.resolve("checkout")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {NO_GIT, COMMITTED})
     void namesALinkThatBreaksAndHidesTheSecretsBehindAnIncludedOne(String setup) throws Exception {
         sh(setup + " && ln -s ../vendor rates && ln -s ../vendor keys && ln -s nowhere broken");
