@@ -51,19 +51,30 @@ public final class MethodNameHint {
                 .findFirst();
     }
 
+    /** Whether the class or annotation that a name refers to is on the class path or in the JDK. */
+    public boolean findsClassOf(String point) {
+        return classes.find(typeOf(point)).isPresent() || isInJdk(typeOf(point));
+    }
+
+    private static String typeOf(String point) {
+        return point.replaceAll("^@|#.*", "").replace('/', '.');
+    }
+
+    private static boolean isInJdk(String type) {
+        return ClassLoader.getPlatformClassLoader().getResource(type.replace('.', '/') + ".class") != null;
+    }
+
     private Optional<String> mistake(String point) {
         int hash = point.indexOf('#');
         String sign = point.startsWith("@") ? "@" : "";
-        String type =
-                point.substring(sign.length(), hash < 0 ? point.length() : hash).replace('/', '.');
+        String type = typeOf(point);
         String member = hash < 0 ? "" : point.substring(hash);
         if (classes.find(type).isPresent()) {
             return hash < 0
                     ? Optional.empty()
                     : declarations(type).flatMap(known -> ofMethod(type, known, member.substring(1)));
         }
-        boolean ofJdk = ClassLoader.getPlatformClassLoader().getResource(type.replace('.', '/') + ".class") != null;
-        return ofJdk ? Optional.empty() : ofClass(sign, type, member);
+        return isInJdk(type) ? Optional.empty() : ofClass(sign, type, member);
     }
 
     /**

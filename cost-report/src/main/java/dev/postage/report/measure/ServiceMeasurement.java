@@ -69,6 +69,8 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
             while (jvms.size() < request.series().measurements()) {
                 jvms.add(count(request.series().deliveries(), Sizes.NONE, same).largest());
             }
+            load().warnOfUncalledDeliveries(
+                            first.largest().rounds().get(ROUNDS - 1).after());
             UncountedRuns.warning(first.largest().rounds())
                     .ifPresent(warning -> listener.warning(plan.name() + ": " + warning));
             List<Judged> judged = new ArrayList<>();

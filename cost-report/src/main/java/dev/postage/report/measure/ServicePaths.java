@@ -141,6 +141,7 @@ record ServicePaths(RunnerFactory runners, Cleanup call, ScenarioPlan plan, List
         Set<String> rows = rounds().rules().rowsOf(List.of(lastFullRound(snapshots)));
         LoadRound round = ServiceRounds.checked(lastFullRound(ServiceRounds.withRows(snapshots, rows)));
         rounds().requireDelivery(round);
+        rounds().warnOfUncalledDeliveries(round.after());
         boolean whole = round.rows().isEmpty();
         if (whole) {
             round = lastFullRound(byPath(messages, messages, List.of(), Sizes.NONE, true));

@@ -1,8 +1,10 @@
 package dev.postage.report.measure;
 
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.ServiceCounts.Kind;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.MethodNameHint;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.runner.ServiceRunner;
 import dev.postage.report.measure.runner.ServiceRunner.Step;
@@ -10,6 +12,7 @@ import dev.postage.report.runs.LoadRound;
 import dev.postage.report.runs.RowRules;
 import dev.postage.report.runs.ServiceSnapshot;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -57,6 +60,28 @@ record ServiceRounds(RunnerFactory runners, Cleanup call, ScenarioPlan plan, Lis
         if (!plan.deliveryPoints().isEmpty() && round.rows().isEmpty()) {
             throw new LaunchException("the load reached no endpoint or listener, and "
                     + String.join(" or ", plan.deliveryPoints()) + " was not called. Check its class and method name");
+        }
+    }
+
+    /**
+     * Warns of each delivery point that has not been called. It is no error beside other rows, because a method may
+     * exist in only one of two releases, and its work still counts in those rows.
+     */
+    void warnOfUncalledDeliveries(ServiceSnapshot last) {
+        for (String point : plan.deliveryPoints()) {
+            String row = "." + point.replaceFirst(".*#", "").replaceFirst("\\(.*", "");
+            if (last.handled().keySet().stream().noneMatch(name -> name.endsWith(row))) {
+                MethodNameHint names = new MethodNameHint(plan.program().classPath());
+                Optional<String> mistake = names.of("delivery", List.of(point));
+                // the rows of an annotation, and of an interface's lambdas, have other names
+                boolean mayHaveRow = mistake.isEmpty()
+                        && names.findsClassOf(point)
+                        && last.handled().values().stream().anyMatch(each -> each.kind() == Kind.LISTENER);
+                if (!mayHaveRow) {
+                    listener.warning(plan.name() + ": "
+                            + mistake.orElse(point + " was not called, so it has no row. Check its name and the load"));
+                }
+            }
         }
     }
 

@@ -143,6 +143,22 @@ final class UnknownConsumerIT {
     }
 
     @Test
+    void warnsOfEachDeliveryPointThatIsNeverCalledBesideOtherRows() throws IOException {
+        write("", SUBSCRIBES);
+
+        CommandLineRun run = count(
+                "--no-lines",
+                "--delivery=shop.Shop#sip",
+                "--delivery=depot.Warehouse#load",
+                "--delivery=shop.Shop#pack");
+
+        assertThat(run.ends(0).err().replaceAll("\\s+", " "))
+                .containsOnlyOnce("'shop.Shop#sip' matches nothing")
+                .contains("write 'shop.Shop#ship'", "depot.Warehouse#load was not called")
+                .doesNotContain("#pack");
+    }
+
+    @Test
     void keepsTheRowsOfABaselineFromBeforeHandlersWereGuessed() throws IOException {
         assumeTrue(Runtime.version().feature() == 17, "the baseline was saved on Java 17");
         write("", "Bus.subscribe(order -> { pack(order); ship(order); });");
