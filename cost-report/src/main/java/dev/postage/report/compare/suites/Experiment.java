@@ -32,6 +32,7 @@ final class Experiment {
 
     private final SuiteCounter base;
     private final SuiteCounter now;
+    private final SuiteComparison comparison;
     private final SavedSuites before;
     private final CountedSuites first;
     private final Edits edits;
@@ -62,6 +63,7 @@ final class Experiment {
     Experiment(SuiteCounter base, SuiteCounter now, SuiteComparison comparison, List<ModuleVerdict> modules) {
         this.base = base;
         this.now = now;
+        this.comparison = comparison;
         this.before = comparison.before();
         this.first = comparison.now();
         this.edits = comparison.edits();
@@ -166,6 +168,10 @@ final class Experiment {
                         .toList(),
                 /* longTimeouts= */ !first.recounted().isEmpty()));
         suites.values().removeIf(suite -> !suite.isComplete());
+        if (!side.equals(base)) {
+            suites.replaceAll(
+                    (module, suite) -> comparison.inlinedIn(module, suite).addTo(suite));
+        }
         return suites;
     }
 

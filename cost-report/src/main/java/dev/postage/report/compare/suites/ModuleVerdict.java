@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /** The verdict on one run of a module's tests, before anything is counted again. */
 record ModuleVerdict(String module, ModuleJudge judge, JudgedSuite verdict) {
     static ModuleVerdict of(String module, ModuleJudge judge) throws IOException, LimitException {
-        return new ModuleVerdict(module, judge, judge.judge(new Rerun.NotTried()));
+        ModuleJudge withCopies = judge.withGrowthOfInlinedCode();
+        return new ModuleVerdict(module, withCopies, withCopies.judge(new Rerun.NotTried()));
     }
 
     /** The module's name at the base. */
@@ -27,7 +28,10 @@ record ModuleVerdict(String module, ModuleJudge judge, JudgedSuite verdict) {
 
     SuiteChanges changes() {
         return new SuiteChanges(
-                judge.base().baseline().orElseThrow(), verdict, judge.commit().sameSource());
+                judge.base().baseline().orElseThrow(),
+                verdict,
+                judge.commit().sameSource(),
+                judge.commit().inlined());
     }
 
     /** The tests that are new, edited or gone, as {@code package.Class.method} and by their names on both sides. */

@@ -5,6 +5,7 @@ import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.methods.MethodWorkload;
+import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
@@ -157,8 +158,18 @@ public record SuiteComparison(
                 then.or(among(now.unfinished(), module))
                         .or(row -> before.troubles().containsKey(module)),
                 edits.methods(),
-                sameSource);
-        return new ModuleJudge(suite, counts, commit, limits, strict);
+                sameSource,
+                inlinedIn(module, suite));
+        return new ModuleJudge(commit.inlined().addTo(suite), counts, commit, limits, strict);
+    }
+
+    /** The changed inline functions in a run of a module on the new code. */
+    InlinedChanges inlinedIn(String module, SuiteCost run) {
+        return InlinedChanges.of(
+                run.code(),
+                now.suites().getOrDefault(module, run).code(),
+                edits,
+                before.testCode().inlining());
     }
 
     private static Predicate<MethodKey> among(List<ReportedTest> tests, String module) {

@@ -142,6 +142,16 @@ public record TestCost(
         return new TestCost(other.method, other.jvmName, thrown, first, later, details, row, ownThread, whole);
     }
 
+    /** The same row with its scaffolding in the totals, but not in the costs of its methods. */
+    public TestCost withScaffoldingInTotals() {
+        return with(withScaffolding(), details, Optional.empty());
+    }
+
+    TestCost with(TestCost totals, Optional<TestDetails> otherDetails, Optional<TestCost> otherWhole) {
+        return new TestCost(
+                method, jvmName, thrown, totals.first, totals.later, otherDetails, row, ownThread, otherWhole);
+    }
+
     /** The same row without its later runs. */
     public TestCost onlyFirstRuns() {
         return new TestCost(method, jvmName, thrown, first, Optional.empty(), details, row);

@@ -1,6 +1,7 @@
 package dev.postage.report.verdict.cause;
 
 import dev.postage.report.cost.code.changes.EditedMethod;
+import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
 import java.util.List;
@@ -31,6 +32,10 @@ public sealed interface Base permits Base.Saved, BaseCommit {
 
     default Set<String> sameSource() {
         return Set.of();
+    }
+
+    default InlinedChanges inlined() {
+        return InlinedChanges.NONE;
     }
 
     /** The most instructions that the main code can have saved in each run of a row. A baseline cannot tell. */

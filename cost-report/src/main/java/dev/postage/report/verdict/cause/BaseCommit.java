@@ -3,6 +3,7 @@ package dev.postage.report.verdict.cause;
 import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -23,6 +24,7 @@ import java.util.function.Predicate;
  * @param unfinished whether the counts of a row are incomplete at either commit
  * @param edits the edited methods of the main code, by their keys
  * @param sameSource the test classes that are not edited, even if they are compiled differently
+ * @param inlined the changed inline functions that the later suite has copies of
  */
 public record BaseCommit(
         String name,
@@ -30,7 +32,8 @@ public record BaseCommit(
         Predicate<MethodKey> unfinishedThen,
         Predicate<MethodKey> unfinished,
         Map<MethodKey, EditedMethod> edits,
-        Set<String> sameSource)
+        Set<String> sameSource,
+        InlinedChanges inlined)
         implements Base {
     /** The label of a method's instructions without its callees, in {@link #rows}. */
     public static final String OWN_INSTRUCTIONS = "own";

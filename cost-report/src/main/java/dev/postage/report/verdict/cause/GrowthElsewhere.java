@@ -41,7 +41,9 @@ final class GrowthElsewhere {
     static final Rule<GrownRow> INLINED_CONSTANT = new Rule<>(
             "inlined constant",
             "If a test has inlined a changed constant, growth that the main code cannot account for is waived.",
-            it -> it.changes().isRecompiled(it.row()) && !it.mayHaveGrownIn(inMainCode(it)));
+            it -> it.changes().isRecompiled(it.row())
+                    && !it.changes().inlinesChange(it.row())
+                    && !it.mayHaveGrownIn(inMainCode(it)));
 
     static final Rule<GrownRow> TEST_LOOP = new Rule<>(
             "test's own loop",

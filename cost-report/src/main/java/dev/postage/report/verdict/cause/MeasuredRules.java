@@ -94,7 +94,7 @@ public final class MeasuredRules implements CauseFinder {
         for (GrowthRule each : facts.base().rules()) {
             if (each.rule().appliesTo(grown)) {
                 JudgedTest decided = row.decidedBy(each.rule().name());
-                Optional<Attribution> cause = each.cause().apply(grown);
+                Optional<Attribution> cause = each.cause().apply(grown).map(this::withInlinedEditFirst);
                 JudgedTest blamed =
                         cause.map(it -> decided.grownBy(it.contributors())).orElse(decided);
                 cause.ifPresent(it -> causes.add(blamed, it, grown.costs()));
@@ -105,6 +105,15 @@ public final class MeasuredRules implements CauseFinder {
             }
         }
         return row;
+    }
+
+    private Attribution withInlinedEditFirst(Attribution blamed) {
+        return facts.base().inlined().editBehind(blamed.cause()).stream()
+                .flatMap(edit ->
+                        changes.code().stream().filter(change -> change.key().equals(edit.key())))
+                .findFirst()
+                .map(blamed::inFavourOf)
+                .orElse(blamed);
     }
 
     /** The methods of a request inside a test are measured in that test, so the request shares its cause. */

@@ -128,6 +128,7 @@ public sealed interface Rerun {
                                 || row.isSetUp()
                                 || row.allRuns().runs() == test.cost().allRuns().runs())
                         .filter(row -> reaches(changes, test.cost(), row, now))
+                        .map(row -> test.cost().whole().isEmpty() ? row.withScaffoldingInTotals() : row)
                         .map(row -> JudgedTest.unchecked(row, Optional.of(base)))
                         .filter(row -> row.runsBefore() == row.cost().allRuns().runs())
                         .ifPresent(row -> rows.put(row.cost().method(), row));

@@ -81,7 +81,10 @@ public final class ChangeReach {
     public boolean isDeclarative(CodeChange change) {
         return switch (change.kind()) {
             case DECLARATION, REMOVED -> true;
-            case CHANGED -> methods.get(change.key()).lines().isEmpty();
+            // the class of an inline function need not be loaded
+            case CHANGED ->
+                methods.containsKey(change.key())
+                        && methods.get(change.key()).lines().isEmpty();
             case ADDED, LIBRARY, RESOURCE -> false;
         };
     }

@@ -5,6 +5,7 @@ import dev.postage.report.cost.code.changes.ChangedMethods;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.code.changes.CodeDiff;
 import dev.postage.report.cost.code.classes.MethodCode;
+import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
@@ -28,16 +29,21 @@ public final class SuiteChanges {
     private final SuiteCost now;
     private final List<CodeChange> code;
     private final ChangeReach reach;
+    private final InlinedChanges inlined;
     private final Set<String> recompiled = new HashSet<>();
 
     /** The changed resources, each with the classes that name it. */
     private final Map<CodeChange, Set<String>> resources = new LinkedHashMap<>();
 
-    /** @param sameSource the test classes that are not edited, even if they are compiled differently */
-    public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Set<String> sameSource) {
+    /**
+     * @param sameSource the test classes that are not edited, even if they are compiled differently
+     * @param inlined the changed inline functions, which the suite's rows must already list
+     */
+    public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Set<String> sameSource, InlinedChanges inlined) {
         boolean byMethods = baseline.format().judgedByMethods();
         this.baseline = baseline;
         this.now = suite.cost();
+        this.inlined = inlined;
         this.code = byMethods ? withNewCode(sameSource) : CodeDiff.between(baseline.code(), now.code());
         this.reach =
                 new ChangeReach(code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), byMethods);
@@ -58,6 +64,12 @@ public final class SuiteChanges {
                     .filter(change -> unknown.contains(change.key()))
                     .forEach(all::add);
         }
+        all.removeIf(change -> change.ofTests() && inlined.isUnedited(change.key()));
+        inlined.functions()
+                .sorted(Comparator.comparing(CodeChange::key))
+                .filter(function ->
+                        all.stream().noneMatch(change -> change.key().equals(function.key())))
+                .forEach(all::add);
         all.stream()
                 .filter(CodeChange::ofTests)
                 .map(change -> change.key().className())
@@ -140,9 +152,14 @@ public final class SuiteChanges {
                 || (row.details().isPresent() && reach.of(row).keySet().stream().anyMatch(CodeChange::ofTests));
     }
 
-    /** Whether the row ran a test class that has other bytecode from the same source. */
+    /** Whether the row ran test code that has other bytecode from the same source. */
     public boolean isRecompiled(OwnGrowth row) {
-        return row.code().map(MethodKey::className).anyMatch(recompiled::contains);
+        return row.code().map(MethodKey::className).anyMatch(recompiled::contains) || inlinesChange(row);
+    }
+
+    /** Whether the row's test code has a copy of a changed inline function. */
+    public boolean inlinesChange(OwnGrowth row) {
+        return inlined.areInTestCodeOf(row.test().cost());
     }
 
     public boolean isRepaired(OwnGrowth row) {

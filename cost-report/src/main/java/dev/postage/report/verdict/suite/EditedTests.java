@@ -7,7 +7,9 @@ import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.RowKind;
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.account.ComparedWork;
@@ -16,6 +18,7 @@ import dev.postage.report.verdict.cause.Shares;
 import dev.postage.report.verdict.change.SuiteChanges;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,11 +109,21 @@ public final class EditedTests {
 
     /**
      * Whether today's test has grown in a part of the changed code that the old one never reached, as after a new
-     * option, or a new value of an inlined constant. The old one then cannot clear it.
+     * option, a new value of an inlined constant, or a new body of an inline function. The old one then cannot
+     * clear it.
      */
     private static boolean missesNewPath(JudgedTest old, JudgedTest today, Edits edits) {
         if (today.editedGrowth().isEmpty()) {
             return false;
+        }
+        // an inline function runs without a cost of its own, and the old test has only its old body
+        Set<MethodKey> unmetered =
+                new HashSet<>(SuiteCost.methodCosts(List.of(today.cost())).keySet());
+        unmetered.removeAll(SuiteCost.methodCosts(List.of(old.cost())).keySet());
+        unmetered.removeIf(method ->
+                !today.cost().costsOf(SourceNames.stable(method)::equals).isEmpty());
+        if (unmetered.stream().map(SourceNames::stable).anyMatch(edits.methods()::containsKey)) {
+            return true;
         }
         Set<MethodName> reached =
                 old.cost().inclusive().stream().map(InclusiveCost::method).collect(Collectors.toSet());

@@ -46,7 +46,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
     }
 
     private JudgedSuite judge(JudgedSuite checked) {
-        SuiteChanges changes = new SuiteChanges(baseline, checked, base.sameSource());
+        SuiteChanges changes = new SuiteChanges(baseline, checked, base.sameSource(), base.inlined());
         JudgedSuite marked =
                 checked.map(row -> row.comparesOwnCost() && changes.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
         CauseFinder rules = baseline.format().judgedByMethods()

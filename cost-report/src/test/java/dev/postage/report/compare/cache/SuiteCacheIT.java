@@ -57,7 +57,8 @@ final class SuiteCacheIT {
             new TestCodeUse(
                     Map.of("TillTest", Set.of("adds")),
                     Map.of("TillTest", Set.of("lists"), "DeskTest", Set.of("<init>")),
-                    Map.of()),
+                    Map.of(),
+                    Set.of("0a1b2c3dTillTest#adds")),
             new SavedMethodCosts(List.of(), Map.of(), Map.of()),
             List.of("select ?"),
             List.of("A note."));

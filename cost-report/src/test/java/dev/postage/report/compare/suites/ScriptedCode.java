@@ -21,6 +21,7 @@ import org.objectweb.asm.Type;
  * @param changes {@code m0} has other instructions, {@code m0+} a new call, {@code m0?} a new line with only a call,
  *     {@code m0=} stores a new array, and {@code -m0} is gone; {@code m6} is new;
  *     {@code m0!} sleeps, {@code m0<} reads a static field, and {@code @m0} is transactional;
+ *     {@code kotlin} is the language of {@code Cart}, and then {@code m1~} inlines {@code m0};
  *     {@code lambda} is a part of {@code m0}, and {@code lambda*} has other instructions, {@code lambda+} a new call;
  *     {@code find} is a method without a body, and {@code @find} is transactional;
  *     {@code <clinit>} is a static initialiser, and {@code <clinit>*} has other instructions;
@@ -32,10 +33,15 @@ record ScriptedCode(Set<String> changes) {
 
     private static final int LAMBDA_LINE = 50;
     private static final int INITIALISER_LINE = 60;
+    private static final int INLINED_LINE = 200;
+
+    /** Of a class with a copy of {@code m0}, given the class's source file and its name. */
+    private static final String SOURCE_MAP =
+            "SMAP\n*S Kotlin\n*F\n+ 1 %s\n%s\n+ 2 Cart.kt\nCart\n*L\n1#1,199:1\n1#2:" + INLINED_LINE + "\n*E\n";
 
     static ScriptedCode of(String changes) {
-        if (!changes.matches("( *([-@]?m[0-6][+?=!<]?|lambda[*+]?|@?find|<clinit>[*]?"
-                + "|Cart|@Cart|Window|jars|[-?]?app.yml|new.sql))* *")) {
+        if (!changes.matches("( *([-@]?m[0-6][+?=!<~]?|lambda[*+]?|@?find|<clinit>[*]?"
+                + "|Cart|@Cart|Window|kotlin|jars|[-?]?app.yml|new.sql))* *")) {
             throw new IllegalArgumentException("unknown change in " + changes);
         }
         return new ScriptedCode(Set.of(changes.strip().split(" +", 0)));
@@ -47,6 +53,9 @@ record ScriptedCode(Set<String> changes) {
 
     Map<String, byte[]> classes() {
         ClassWriter cart = type("Cart", "Cart.java", changes.contains("Cart"));
+        if (changes.contains("kotlin")) {
+            cart.visitSource("Cart.kt", SOURCE_MAP.formatted("Cart.kt", "Cart"));
+        }
         if (changes.contains("@Cart")) {
             cart.visitAnnotation("Ljakarta/persistence/SecondaryTable;", true);
         }
@@ -84,7 +93,14 @@ record ScriptedCode(Set<String> changes) {
         // classes of the same shape would look renamed
         type.visitField(0, test.name(), "I", null, null);
         MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "runs", "()V", null, null);
-        of("").write(method, lineOf("runs"), test.name() + (test.is("edited") || test.is("recompiled")), "");
+        String constant = test.name() + (test.is("edited") || test.is("recompiled"));
+        if (test.is("inlines")) {
+            String file = test.is("beside-edit") ? "Edited.kt" : test.sourceFile();
+            type.visitSource(file, SOURCE_MAP.formatted(file, test.className()));
+            of(test.number("inlines") == 2 ? "m0" : "").write(method, lineOf("runs"), constant, "~");
+        } else {
+            of("").write(method, lineOf("runs"), constant, "");
+        }
         return type.toByteArray();
     }
 
@@ -153,6 +169,12 @@ record ScriptedCode(Set<String> changes) {
         }
         if (change.endsWith("<")) {
             method.visitFieldInsn(Opcodes.GETSTATIC, "Cart", "table", "[I");
+        }
+        if (change.endsWith("~")) {
+            Label copy = new Label();
+            method.visitLabel(copy);
+            method.visitLineNumber(INLINED_LINE, copy);
+            method.visitLdcInsn("m0" + changes.contains("m0") + suffixOf("m0"));
         }
         if (line == lineOf("m0") && hasLambda()) {
             createLambda(method);

@@ -52,6 +52,9 @@ import java.util.stream.Stream;
  *   <li>{@code first:WORD}, {@code cheapest:WORD}: what differs in its first run, and in its cheapest later one
  *   <li>{@code endpoint}: it is the endpoint {@code /a}, and its runs are requests; {@code direct}: on a test's thread;
  *       {@code async}: other threads do all the work of its first request
+ *   <li>{@code inlines}: it has a copy of {@code m0}; {@code inlines=2}: of its changed version
+ *   <li>{@code beside-edit}: another test in the Kotlin file of such a test is edited
+ *   <li>{@code mockito=N}: the part of its {@code mocks} that is that library's own code
  *   <li>{@code untotalled}: the cost of its methods with their callees is unknown
  *   <li>{@code arguments=N}: the digest of its arguments; {@code loop=N}: the instructions of the test method itself
  * </ul>
@@ -77,6 +80,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
             "((set-up|thread|started|first|cheapest):)?([a-z]|t\\d+|" + CALL + "|" + String.join("|", METRICS)
                     + "|own|json-(api|bind)|objects|bytes|once|runs|peak|edited|recompiled|nested|fails|hangs|skipped|retried|lost"
                     + "|overflows|uncounted|exact|mocks|whole|incidental|turns|locks|shared|mock.calls"
+                    + "|inlines|beside-edit|mockito"
                     + "|endpoint|direct|untotalled|arguments|loop|lambda|throughout|waitless|jvms|async|throws)");
 
     /** Semicolons separate the tests. */
@@ -118,7 +122,14 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 new Cost((runs() - 1) * number("mocks"), 0, 0),
                 without.lowest(),
                 without.highest(),
-                is("loop") && is("mocks") ? List.of(itself(index)) : List.of());
+                is("loop") && is("mocks") ? List.of(itself(index)) : mockito(index));
+    }
+
+    private List<Use> mockito(ToIntFunction<CodeCounts.Unit> index) {
+        return is("mockito")
+                ? List.of(
+                        new Use(index.applyAsInt(new CodeCounts.Library("mockito-5.jar", 1)), number("mockito"), 0, 0))
+                : List.of();
     }
 
     boolean is(String word) {
@@ -134,7 +145,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
     }
 
     String sourceFile() {
-        return name.toUpperCase(Locale.ROOT) + ".java";
+        return name.toUpperCase(Locale.ROOT) + (is("inlines") ? ".kt" : ".java");
     }
 
     Stream<BuildResult.Outcome> outcomes(Path module) {
@@ -199,7 +210,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
 
     /** @param index gives each unit of code its number in the counts file */
     CodeCounts.Point details(ScriptedCode code, ToIntFunction<CodeCounts.Unit> index) {
-        List<Use> uses = new ArrayList<>();
+        List<Use> uses = new ArrayList<>(mockito(index));
         if (!is("endpoint")) {
             uses.add(itself(index));
         }

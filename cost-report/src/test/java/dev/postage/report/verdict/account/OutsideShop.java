@@ -2,6 +2,7 @@ package dev.postage.report.verdict.account;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.sample.SampleSuite;
@@ -65,7 +66,8 @@ record OutsideShop(Path folder) {
     /** The same between two commits. */
     String betweenCommits(SampleSuite before, SampleSuite now) throws IOException, LimitException {
         Optional<SavedSuite> saved = Optional.of(SuiteBaseline.of(before.read(folder)));
-        BaseCommit base = new BaseCommit("base", Map.of(), row -> false, row -> false, Map.of(), Set.of());
+        BaseCommit base =
+                new BaseCommit("base", Map.of(), row -> false, row -> false, Map.of(), Set.of(), InlinedChanges.NONE);
         return describe(
                 SuiteGate.judge(now.read(folder), saved, base, new Rerun.NotTried(), List.of(), /* strict= */ false));
     }

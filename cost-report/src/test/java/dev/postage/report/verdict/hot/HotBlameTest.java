@@ -11,6 +11,7 @@ import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.methods.MethodCost;
+import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -78,8 +79,8 @@ final class HotBlameTest {
     void blames(Case story) throws Exception {
         SavedSuite base = SuiteBaseline.of(side(story, "$1"));
         SuiteCost now = side(story, "$2");
-        SuiteChanges changes =
-                new SuiteChanges(base, new SuiteJudge(Optional.of(base), List.of()).judge(now), Set.of());
+        SuiteChanges changes = new SuiteChanges(
+                base, new SuiteJudge(Optional.of(base), List.of()).judge(now), Set.of(), InlinedChanges.NONE);
         Metric metric = story.countsObjects() ? Metric.BLOCKS : Metric.INSTRUCTIONS;
 
         assertThat(new HotBlame(sampleOf(story), metric, new Edits(base.code(), now.code()), changes)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.document.flame.Comparison;
 import dev.postage.report.sample.SampleSuite;
 import dev.postage.report.verdict.JudgedSuite;
@@ -103,7 +104,9 @@ final class RequestNoiseTest {
                 .orElseThrow();
         assertThat(endpoint.grown()).isNotEmpty();
         return new Comparison(
-                new RequestNoise(new Evidence(new SuiteChanges(base, suite, Set.of()), suite), suite), endpoint);
+                new RequestNoise(
+                        new Evidence(new SuiteChanges(base, suite, Set.of(), InlinedChanges.NONE), suite), suite),
+                endpoint);
     }
 
     private record Comparison(RequestNoise noise, OwnGrowth endpoint) {}

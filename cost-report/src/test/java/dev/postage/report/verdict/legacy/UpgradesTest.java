@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.cost.suite.InlinedChanges;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.sample.SampleSuite;
@@ -82,7 +83,7 @@ final class UpgradesTest {
     private Upgrade upgrade(long api, long bind, long log) throws IOException {
         SavedSuite base = SuiteBaseline.of(shop("1.0", 100_000, 100_000, 100_000));
         JudgedSuite suite = new SuiteJudge(Optional.of(base), List.of()).judge(shop("2.0", api, bind, log));
-        return new Upgrade(new SuiteChanges(base, suite, Set.of()), suite);
+        return new Upgrade(new SuiteChanges(base, suite, Set.of(), InlinedChanges.NONE), suite);
     }
 
     private SuiteCost shop(String version, long api, long bind, long log) throws IOException {

@@ -54,10 +54,15 @@ public final class ChangedMethods {
 
     /** The added and changed methods, sorted by class. The baseline must have followed any {@link Renames}. */
     public static List<CodeChange> between(SavedCode before, ProjectCode now) {
+        return between(before, now, /* reified= */ false);
+    }
+
+    /** @param reified whether to list Kotlin's functions with reified types, which saved baselines ignore */
+    static List<CodeChange> between(SavedCode before, ProjectCode now, boolean reified) {
         ChangedMethods finder = new ChangedMethods(before, now);
         return finder.classes.values().stream()
                 .filter(type -> !type.ofTests() && finder.comparable.contains(CompiledClass.topLevel(type.name())))
-                .flatMap(finder::changesIn)
+                .flatMap(type -> finder.changesIn(type, reified))
                 .toList();
     }
 
@@ -73,7 +78,7 @@ public final class ChangedMethods {
                 .forEach(method -> departed.add(CodeDiff.identity(method))));
     }
 
-    private Stream<CodeChange> changesIn(CompiledClass type) {
+    private Stream<CodeChange> changesIn(CompiledClass type, boolean reified) {
         List<SavedMethod> before = saved.getOrDefault(SourceNames.stable(type.name()), List.of());
         Set<String> known = before.stream().map(CodeDiff::identity).collect(Collectors.toSet());
         Set<String> names = before.stream().map(SavedMethod::name).collect(Collectors.toSet());
@@ -93,7 +98,7 @@ public final class ChangedMethods {
                 .filter(method -> isEditedByHand(method, before, otherFields) || !forwarding.includes(method.key()))
                 .map(method -> detailed.getOrDefault(method.key(), change(method, replaced)))
                 .toList();
-        Set<MethodKey> generated = changes.isEmpty() ? Set.of() : GeneratedMethods.in(type);
+        Set<MethodKey> generated = changes.isEmpty() ? Set.of() : GeneratedMethods.in(type, reified);
         return changes.stream().filter(change -> !generated.contains(change.key()));
     }
 

@@ -45,7 +45,7 @@ public final class Edits {
         SavedCode renamed = renames.code();
         saved = renamed.allClasses();
         classes = now.files().byName();
-        changes = ChangedMethods.between(renamed, now);
+        changes = ChangedMethods.between(renamed, now, /* reified= */ true);
         changes.stream()
                 .filter(change -> !change.key().className().contains("jmh_generated."))
                 .collect(Collectors.groupingBy(change -> change.key().className(), TreeMap::new, Collectors.toList()))

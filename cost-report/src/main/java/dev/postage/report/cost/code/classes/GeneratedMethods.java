@@ -19,11 +19,15 @@ public final class GeneratedMethods {
 
     private GeneratedMethods() {}
 
-    /** The generated methods of a class. */
-    public static Set<MethodKey> in(CompiledClass file) {
+    /**
+     * The generated methods of a class.
+     *
+     * @param reified whether to recognise Kotlin's functions with reified types, and leave them out
+     */
+    public static Set<MethodKey> in(CompiledClass file, boolean reified) {
         ClassNode type = file.parse();
         return type.methods.stream()
-                .filter(method -> isSynthetic(type, method)
+                .filter(method -> isSynthetic(type, method, reified)
                         || isOfEnum(type, method)
                         || isOfRecord(type, method)
                         || isImplicitConstructor(type, method))
@@ -36,12 +40,18 @@ public final class GeneratedMethods {
         return className.contains("$AjcClosure") || method.equals("ajc$preClinit");
     }
 
-    /** The body of a lambda or of a woven method is synthetic too, but somebody wrote it. */
-    private static boolean isSynthetic(ClassNode type, MethodNode method) {
+    /**
+     * The body of a lambda or of a woven method is synthetic too, but somebody wrote it. So is a Kotlin inline function
+     * with a reified type, which has a variable that is named after it.
+     */
+    private static boolean isSynthetic(ClassNode type, MethodNode method, boolean reified) {
         String written = SourceNames.unwoven(method.name);
         return ((type.access | method.access) & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_BRIDGE)) != 0
                 && (written.equals(method.name) || type.methods.stream().noneMatch(each -> each.name.equals(written)))
-                && Stream.of("lambda$", "$lambda", "$anonfun$", "$suspendImpl").noneMatch(method.name::contains);
+                && Stream.of("lambda$", "$lambda", "$anonfun$", "$suspendImpl").noneMatch(method.name::contains)
+                && Stream.ofNullable(method.localVariables)
+                        .flatMap(List::stream)
+                        .noneMatch(local -> reified && local.name.equals("$i$f$" + method.name));
     }
 
     private static boolean isOfEnum(ClassNode type, MethodNode method) {

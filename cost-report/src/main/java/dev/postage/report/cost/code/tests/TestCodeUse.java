@@ -2,6 +2,7 @@ package dev.postage.report.cost.code.tests;
 
 import dev.postage.report.cost.code.changes.ProjectCode;
 import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.InliningMethod;
 import dev.postage.report.cost.code.classes.MethodCode;
 import java.util.Collection;
 import java.util.Map;
@@ -15,9 +16,14 @@ import java.util.TreeSet;
  * @param executed the methods that ran, for each test class that was loaded
  * @param idle the other methods, for each test class that was compiled
  * @param calls what each of their methods calls, for finding {@link RewrittenTests}
+ * @param inlining the {@linkplain InliningMethod#ownDigest own digests} of the loaded methods that inline functions,
+ *     including those of the main code
  */
 public record TestCodeUse(
-        Map<String, Set<String>> executed, Map<String, Set<String>> idle, Map<String, Set<String>> calls) {
+        Map<String, Set<String>> executed,
+        Map<String, Set<String>> idle,
+        Map<String, Set<String>> calls,
+        Set<String> inlining) {
     /** Adds up the modules of a build, whose tests may use each other's classes. */
     public static TestCodeUse of(Collection<ProjectCode> modules) {
         Map<String, Set<String>> executed = new TreeMap<>();
@@ -40,7 +46,11 @@ public record TestCodeUse(
                         .add(method.name()));
         Map<String, Set<String>> calls = new TreeMap<>();
         modules.stream().map(RewrittenTests::callsByMethod).forEach(calls::putAll);
-        return new TestCodeUse(executed, idle, calls);
+        Set<String> inlining = new TreeSet<>();
+        modules.forEach(
+                code -> InliningMethod.in(code.files().loaded(), code.files().built())
+                        .forEach(method -> inlining.add(method.ownDigest())));
+        return new TestCodeUse(executed, idle, calls, inlining);
     }
 
     /** Whether the build compiled a test, but ran neither that method nor, if it is inherited, any of its class. */

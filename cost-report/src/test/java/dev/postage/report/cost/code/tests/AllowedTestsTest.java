@@ -109,7 +109,8 @@ final class AllowedTestsTest {
                         new BuiltCode(Map.of()).editsIn(Map.of()), Set.of(), name -> read(library, name))
                 .port(
                         classes,
-                        new AllowedTests(new TestCodeUse(executed, Map.of(), Map.of()), words(kept), words(gone)),
+                        new AllowedTests(
+                                new TestCodeUse(executed, Map.of(), Map.of(), Set.of()), words(kept), words(gone)),
                         true);
         for (Map.Entry<String, byte[]> type : ported.entrySet()) {
             Files.write(tests.resolve(type.getKey() + ".class"), type.getValue());

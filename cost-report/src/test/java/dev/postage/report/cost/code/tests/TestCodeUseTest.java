@@ -11,7 +11,8 @@ final class TestCodeUseTest {
     private static final TestCodeUse BUILD = new TestCodeUse(
             Map.of("CartTest", Set.of("adds")),
             Map.of("CartTest", Set.of("removes"), "SlowTest", Set.of("imports")),
-            Map.of());
+            Map.of(),
+            Set.of());
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """

@@ -79,7 +79,7 @@ final class TestPorterTest {
     private Stream<ClassNode> port(String main) throws IOException {
         BuiltCode before = BuiltCode.of(Map.of("", compile("base", Map.of("Main", MAIN))));
         Edits edits = before.editsIn(Map.of("", compile("now", Map.of("Main", main))));
-        TestCodeUse base = new TestCodeUse(Map.of("A", Set.of("<init>", "adds")), Map.of(), Map.of());
+        TestCodeUse base = new TestCodeUse(Map.of("A", Set.of("<init>", "adds")), Map.of(), Map.of(), Set.of());
         return new TestPorter(edits, edits.methods().keySet(), name -> Optional.empty())
                         .port(
                                 compile("tests", Map.of("Tests", TESTS)),
