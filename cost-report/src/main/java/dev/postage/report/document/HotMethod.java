@@ -5,9 +5,7 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
-import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.SuiteCost;
-import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
@@ -24,10 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,14 +31,20 @@ import java.util.stream.Stream;
  * @param method its stable key
  * @param costs those that fail, and the most telling of the others, the worst first
  * @param affected the names of the changed methods that the base's tests ran on its path, and its own if it may call
- *     changed code. That has a descriptor unless any overload can check it
+ *     changed code. That has a descriptor unless any overload can check it. Also, with their descriptors, the changed
+ *     methods that are not new, and that it reaches by direct calls
  * @param checked those names that a compared test has covered, its own if any did
+ * @param changes all new and changed methods that it may call, with their descriptors
+ * @param ran those whose change ran in one of its compared calls
  */
 public record HotMethod(
         MethodKey method,
         List<Cost> costs,
         @OmittedIfEmpty List<String> affected,
-        @OmittedIfEmpty List<String> checked) implements Finding {
+        @OmittedIfEmpty List<String> checked,
+        @OmittedIfEmpty List<String> changes,
+        @OmittedIfEmpty List<String> ran)
+        implements Finding {
 
     private static final Comparator<Cost> WORST_FIRST = Comparator.comparing((Cost cost) -> !cost.fails())
             .thenComparing(cost -> cost.exceeded().isEmpty())
@@ -67,17 +68,6 @@ public record HotMethod(
             Optional<String> rule,
             Optional<Cause> cause,
             Optional<Acceptance> acceptance) {
-
-        private static Cost measured(String in, MethodCost cost) {
-            return new Cost(
-                    in,
-                    Optional.empty(),
-                    Totals.of(new MethodCost(cost.betweenCommits(), Map.of())),
-                    List.of(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
-        }
 
         public static Cost of(String in, JudgedSample judged) {
             return new Cost(
@@ -161,37 +151,29 @@ public record HotMethod(
     }
 
     /** Sorts the costs, and keeps those that a report needs. */
-    public static HotMethod of(MethodKey method, Stream<Cost> costs, Set<String> affected, Set<String> checked) {
-        List<Cost> all = costs.sorted(WORST_FIRST).toList();
+    public HotMethod abridged() {
+        List<Cost> all = costs.stream().distinct().sorted(WORST_FIRST).toList();
         long failing = all.stream().filter(cost -> !cost.exceeded().isEmpty()).count();
         return new HotMethod(
                 method,
                 all.stream().limit(Math.max(1, failing)).toList(),
-                affected.stream().sorted().toList(),
-                checked.stream().sorted().toList());
+                sorted(affected),
+                sorted(checked),
+                sorted(changes),
+                sorted(ran));
     }
 
-    /** A method without a verdict: its cost in all these tests, and in the one in which a call costs most. */
+    private static List<String> sorted(List<String> names) {
+        return names.stream().distinct().sorted().toList();
+    }
+
+    private static <T> List<T> both(List<T> some, List<T> more) {
+        return Stream.concat(some.stream(), more.stream()).toList();
+    }
+
+    /** As in {@link HotCosts#measured}. */
     public static HotMethod measured(MethodKey method, Collection<SuiteCost> suites) {
-        Map<String, MethodCost> rows = new TreeMap<>();
-        for (SuiteCost suite : suites) {
-            suite.tests()
-                    .forEach(row -> row.costsOf(method::equals)
-                            .forEach((key, cost) -> rows.merge(TestCost.nameOf(row.method()), cost, MethodCost::plus)));
-            suite.background().stream()
-                    .filter(cost -> MethodCost.keyOf(cost).equals(method))
-                    .forEach(cost -> rows.merge(MethodWorkload.BACKGROUND, MethodCost.of(cost), MethodCost::plus));
-        }
-        rows.values().removeIf(cost -> cost.calls() == 0);
-        Optional<Cost> all = rows.values().stream()
-                .reduce(MethodCost::plus)
-                .filter(any -> rows.size() > 1)
-                .map(sum -> Cost.measured("all tests", sum));
-        Optional<Cost> costliest = rows.keySet().stream()
-                .map(name -> Cost.measured(name, rows.get(name)))
-                .max(Comparator.comparing(cost -> cost.after().perCall(Metric.INSTRUCTIONS)));
-        return new HotMethod(
-                method, Stream.concat(all.stream(), costliest.stream()).toList(), List.of(), List.of());
+        return HotCosts.measured(method, suites);
     }
 
     /** Those of a report; none unless it compares two commits. */
@@ -200,21 +182,20 @@ public record HotMethod(
         return all.stream().map(method -> method.beside(all)).toList();
     }
 
-    /** A name without a descriptor is checked by any overload. */
+    /** A method that is hot by its name is checked by the calls of all its overloads. */
     @Override
     public HotMethod beside(List<? extends Finding> all) {
         String name = method.qualifiedName();
-        boolean byOverload = all.stream()
-                .anyMatch(each -> each instanceof HotMethod other
-                        && other.method.qualifiedName().equals(name)
-                        && other.checked.contains(name));
-        return byOverload && !checked.contains(name)
-                ? new HotMethod(
-                        method,
-                        costs,
-                        affected,
-                        Stream.concat(checked.stream(), Stream.of(name)).toList())
-                : this;
+        boolean byName = affected.contains(name) && !affected.contains(name + method.descriptor());
+        HotMethod result = this;
+        for (Finding each : all) {
+            if (byName
+                    && each instanceof HotMethod other
+                    && other.method.qualifiedName().equals(name)) {
+                result = result.plus(new HotMethod(method, List.of(), List.of(), other.checked, List.of(), other.ran));
+            }
+        }
+        return result;
     }
 
     @Override
@@ -225,11 +206,14 @@ public record HotMethod(
     @Override
     public HotMethod plus(Finding same) {
         HotMethod other = (HotMethod) same;
-        return of(
-                method,
-                Stream.concat(costs.stream(), other.costs.stream()).distinct(),
-                Stream.concat(affected.stream(), other.affected.stream()).collect(Collectors.toSet()),
-                Stream.concat(checked.stream(), other.checked.stream()).collect(Collectors.toSet()));
+        return new HotMethod(
+                        method,
+                        both(costs, other.costs),
+                        both(affected, other.affected),
+                        both(checked, other.checked),
+                        both(changes, other.changes),
+                        both(ran, other.ran))
+                .abridged();
     }
 
     /** Such as {@code Decoder.decode}. */
@@ -250,6 +234,11 @@ public record HotMethod(
 
     public boolean isUnchecked() {
         return !checked.containsAll(affected);
+    }
+
+    /** The methods that it may call, and whose change none of its compared calls ran. */
+    public List<String> missedChanges() {
+        return changes.stream().filter(name -> !ran.contains(name)).toList();
     }
 
     @Override
@@ -290,18 +279,22 @@ public record HotMethod(
 
     @Override
     public HotMethod decided(Function<Excess, Optional<Acceptance>> decision) {
-        return of(
-                method,
-                costs.stream()
-                        .map(it -> new Cost(
-                                it.in,
-                                it.before,
-                                it.after,
-                                it.exceeded,
-                                it.rule,
-                                it.cause,
-                                it.excess().stream().findFirst().flatMap(decision))),
-                Set.copyOf(affected),
-                Set.copyOf(checked));
+        return new HotMethod(
+                        method,
+                        costs.stream()
+                                .map(it -> new Cost(
+                                        it.in,
+                                        it.before,
+                                        it.after,
+                                        it.exceeded,
+                                        it.rule,
+                                        it.cause,
+                                        it.excess().stream().findFirst().flatMap(decision)))
+                                .toList(),
+                        affected,
+                        checked,
+                        changes,
+                        ran)
+                .abridged();
     }
 }

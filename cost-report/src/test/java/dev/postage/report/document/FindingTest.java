@@ -103,7 +103,8 @@ final class FindingTest {
                 Optional.empty(),
                 Optional.of(new HotMethod.Cause(CODE, true, "")),
                 Optional.empty());
-        return new HotMethod(new MethodKey("shop.Till", "handle", "()V"), List.of(cost), List.of(), List.of());
+        return new HotMethod(
+                new MethodKey("shop.Till", "handle", "()V"), List.of(cost), List.of(), List.of(), List.of(), List.of());
     }
 
     private static QueryFinding newRead() {

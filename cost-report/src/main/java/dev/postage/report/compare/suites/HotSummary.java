@@ -5,12 +5,14 @@ import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.document.HotCosts;
 import dev.postage.report.document.HotMethod;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.hot.JudgedSample;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +43,7 @@ record HotSummary(SuiteComparison comparison, List<JudgedSample> samples) {
                 .filter(each -> each.sample().path().method().equals(path.method()))
                 .toList();
         List<HotMethod.Cost> costs = own.isEmpty()
-                ? HotMethod.measured(path.method(), comparison.now().suites().values())
+                ? HotCosts.measured(path.method(), comparison.now().suites().values())
                         .costs()
                 : own.stream().map(HotSummary::costOf).toList();
         Set<String> affected = editedAmong(atBase.stream().filter(ran -> ran.contains(path.method())), path);
@@ -51,10 +53,41 @@ record HotSummary(SuiteComparison comparison, List<JudgedSample> samples) {
         if (path.mayCallChange(comparison.edits(), comparison.hot().otherLibraries())) {
             affected.add(path.byName() ? name : name + path.method().descriptor());
         }
-        if (!own.isEmpty() || (isNew(path, atBase) && !costs.isEmpty())) {
+        boolean isNew = isNew(path, atBase);
+        if (!own.isEmpty() || (isNew && !costs.isEmpty())) {
             checked.addAll(List.of(name, name + path.method().descriptor()));
         }
-        return HotMethod.of(path.method(), costs.stream(), affected, checked);
+        List<EditedMethod> changes = comparison.edits().methods().values().stream()
+                .filter(edited -> !isNew && path.reach().contains(edited.key()))
+                .toList();
+        affected.addAll(namesOf(changes, edited -> isRequired(edited, path)));
+        checked.addAll(namesOf(
+                changes, edited -> own.stream().anyMatch(it -> it.sample().entered(edited.key()))));
+        return new HotMethod(
+                        path.method(),
+                        costs,
+                        List.copyOf(affected),
+                        List.copyOf(checked),
+                        namesOf(changes, any -> true),
+                        namesOf(
+                                changes,
+                                edited ->
+                                        own.stream().anyMatch(it -> it.sample().ranChangeIn(edited))))
+                .abridged();
+    }
+
+    /** Only then can a test be merged first: the base has the callee, and a call of the hot method can get to it. */
+    private static boolean isRequired(EditedMethod callee, HotPath path) {
+        return callee.change().kind() != CodeChange.Kind.ADDED
+                && path.direct().contains(callee.key())
+                && !callee.key().equals(path.method());
+    }
+
+    private static List<String> namesOf(List<EditedMethod> methods, Predicate<EditedMethod> wanted) {
+        return methods.stream()
+                .filter(wanted)
+                .map(method -> method.key().qualifiedName() + method.key().descriptor())
+                .toList();
     }
 
     private static HotMethod.Cost costOf(JudgedSample judged) {

@@ -46,8 +46,8 @@ public record ExitPolicy(
                     it -> it.allChanges && !it.uncheckedMethods.isEmpty()),
             new Rule<>(
                     "unchecked hot method",
-                    "A hot method may call changed code, and no test checked it, or none of those in which it ran that"
-                            + " code at the base.",
+                    "A hot method may call changed code, and no test checked it. Or no compared call of it ran a changed"
+                            + " method that it reaches by direct calls, or that ran on its path at the base.",
                     ExitPolicy::uncheckedHotMethod),
             new Rule<>(
                     "missing module",

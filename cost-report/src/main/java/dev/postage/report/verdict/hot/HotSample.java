@@ -3,6 +3,7 @@ package dev.postage.report.verdict.hot;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
@@ -16,6 +17,7 @@ import dev.postage.report.verdict.account.DoublingRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a hot method cost at both commits, in one row or on the background threads of a module.
@@ -51,6 +53,41 @@ public record HotSample(
     /** Whether both sides called it. Nothing else can be asked of a sample otherwise. */
     public boolean isCompared() {
         return before().calls() > 0 && after().calls() > 0;
+    }
+
+    /** Whether an edited method ran here at either commit, unless the counts show that it ran outside the hot one. */
+    public boolean entered(MethodKey method) {
+        return (before(method).calls() > 0 || after(method).calls() > 0) && !changedOnlyOutside(method);
+    }
+
+    /**
+     * There is no call tree, but a callee cannot change its cost inside a method whose own stays exactly the same. The
+     * exception is work that has only moved, from its caller or from another edited method.
+     */
+    private boolean changedOnlyOutside(MethodKey callee) {
+        double growth = growth(callee, Metric.INSTRUCTIONS);
+        return costsTheSame(path.method())
+                && !costsTheSame(callee)
+                && later.keySet().stream()
+                        .filter(path.reach()::contains)
+                        .noneMatch(other ->
+                                after(other).spentIn(callee) > 0 || growth * growth(other, Metric.INSTRUCTIONS) < 0);
+    }
+
+    /** Whether it was {@link #entered}, and its changed lines may have run. Only calls are counted by line. */
+    public boolean ranChangeIn(EditedMethod method) {
+        MethodCost cost = after(method.key());
+        boolean skipped = cost.calls() > 0
+                && costsTheSame(method.key())
+                && method.callingLine().isPresent()
+                && cost.sites().keySet().stream()
+                        .noneMatch(site -> method.changedLines().contains(site.line()));
+        return entered(method.key()) && !skipped;
+    }
+
+    private boolean costsTheSame(MethodKey method) {
+        return Stream.of(Metric.INSTRUCTIONS, Metric.BLOCKS, Metric.BYTES)
+                .allMatch(metric -> growth(method, metric) == 0);
     }
 
     /** Whether chance can decide which calls it gets, and what they find. */

@@ -48,7 +48,8 @@ final class HotPathsTest {
             """)
     void onlyWhereItRanAndTheChangeIsWithinReach(
             String story, String ran, String callee, boolean usesLibraries, boolean otherLibraries, boolean affected) {
-        HotPath path = new HotPath(method("decode"), Set.of(method("decode"), method(callee)), usesLibraries, false);
+        HotPath path =
+                new HotPath(method("decode"), Set.of(method("decode"), method(callee)), Set.of(), usesLibraries, false);
         Set<MethodKey> methods =
                 Stream.of(ran.split(" ", -1)).map(HotPathsTest::method).collect(Collectors.toSet());
 

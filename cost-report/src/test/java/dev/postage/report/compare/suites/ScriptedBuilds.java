@@ -177,17 +177,23 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         return settle(ReportDocument.of(gate.judge(checked, rerun), false));
     }
 
-    /** The script's {@code hot} has a method of {@code Cart}, followed by those that it may call. */
+    /**
+     * The script's {@code hot} has a method of {@code Cart}, followed by those that it may call. It only reaches those
+     * with a question mark through an interface.
+     */
     private HotPaths hotPaths() {
         List<MethodKey> reach = Stream.ofNullable(script.get("hot"))
                 .flatMap(names -> Stream.of(names.split(" ", 0)))
-                .map(name -> new MethodKey("Cart", name, "()V"))
+                .map(name -> new MethodKey("Cart", name.replace("?", ""), "()V"))
                 .toList();
+        Set<MethodKey> direct = reach.stream()
+                .filter(method -> !script.get("hot").contains(method.name() + "?"))
+                .collect(Collectors.toSet());
         return new HotPaths(
                 reach.stream()
                         .limit(1)
-                        .map(method ->
-                                new HotPath(method, Set.copyOf(reach), /* usesLibraries= */ true, /* byName= */ false))
+                        .map(method -> new HotPath(
+                                method, Set.copyOf(reach), direct, /* usesLibraries= */ true, /* byName= */ false))
                         .toList(),
                 script.getOrDefault("change", "").contains("jars"));
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.postage.report.compare.Shards;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportFiles;
 import dev.postage.report.document.Shard;
@@ -87,13 +88,27 @@ final class ShardsTest {
 
     @Test
     void aHotMethodIsCheckedIfAnyShardCallsIt() throws Exception {
-        String tests = "a=9k m0=5k; b=9k m2=5k";
+        String tests = "a=9k m0=5k m1=1k; b=9k m2=5k";
         List<ReportDocument> called = shards(Map.of("change", "m1", "hot", "m0 m1", "base", tests, "now", tests));
         List<ReportDocument> uncalled = shards(Map.of("change", "m1", "hot", "m3 m1", "base", tests, "now", tests));
 
         assertThat(uncalled).extracting(ReportDocument::exitCode).containsOnly(0);
         assertThat(merge(uncalled).exitCode()).isEqualTo(4);
         assertThat(merge(called).exitCode()).isZero();
+    }
+
+    @Test
+    void theCallsOfAllShardsTogetherMustRunTheChange() throws Exception {
+        String both = "a=9k m0=5k m1=1k; b=9k m0=5k m2=1k";
+        String apart = "a=9k m0=5k m1=1k; b=9k m2=1k";
+        ReportDocument checked = merge(shards(Map.of("change", "m1 m2", "hot", "m0 m1 m2", "base", both, "now", both)));
+        List<ReportDocument> missed = shards(Map.of("change", "m1 m2", "hot", "m0 m1 m2", "base", apart, "now", apart));
+
+        assertThat(checked.exitCode()).isZero();
+        assertThat(HotMethod.in(checked).get(0).missedChanges()).isEmpty();
+        assertThat(missed).extracting(ReportDocument::exitCode).containsOnly(0);
+        assertThat(merge(missed).exitCode()).isEqualTo(4);
+        assertThat(HotMethod.in(merge(missed)).get(0).missedChanges()).containsExactly("Cart#m2()V");
     }
 
     @Test

@@ -128,7 +128,8 @@ final class HotBlameTest {
         Set<MethodKey> reach = Stream.of(("handle " + story.keys.getOrDefault("calls", "")).split(" ", 0))
                 .map(HotBlameTest::key)
                 .collect(Collectors.toSet());
-        HotPath path = new HotPath(key("handle"), reach, "used".equals(story.keys.get("library")), /* byName= */ false);
+        HotPath path =
+                new HotPath(key("handle"), reach, reach, "used".equals(story.keys.get("library")), /* byName= */ false);
         return new HotSample(path, Optional.empty(), earlier, later);
     }
 

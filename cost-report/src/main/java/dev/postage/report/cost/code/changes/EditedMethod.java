@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -71,6 +72,11 @@ public record EditedMethod(
     /** Its first changed line that enters a monitor. */
     public Optional<Integer> lockingLine() {
         return changedLineWith(each -> each.getOpcode() == Opcodes.MONITORENTER);
+    }
+
+    /** Its first changed line that calls a method. */
+    public Optional<Integer> callingLine() {
+        return changedLineWith(each -> each instanceof MethodInsnNode);
     }
 
     private Optional<Integer> changedLineWith(Predicate<AbstractInsnNode> wanted) {

@@ -191,6 +191,15 @@ public final class MainCode {
                         : declarations(target).stream());
     }
 
+    /** The methods that a method calls without an interface, and that nothing in the main code overrides. */
+    public Stream<Method> certainCalleesOf(Method method) {
+        return Stream.of(method.node.instructions.toArray())
+                .filter(each -> each instanceof MethodInsnNode && each.getOpcode() != Opcodes.INVOKEINTERFACE)
+                .map(call -> implementations(Target.of(call).orElseThrow()))
+                .filter(targets -> targets.size() == 1)
+                .map(targets -> targets.get(0));
+    }
+
     /** The methods with code that a call of the project's own method can reach. */
     public List<Method> implementations(Target target) {
         return has(target.owner) ? declarations(target) : List.of();

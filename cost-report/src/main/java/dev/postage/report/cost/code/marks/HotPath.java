@@ -13,10 +13,13 @@ import java.util.stream.Collectors;
  * A hot method, with all that it may call as far as the class files show. The keys are stable.
  *
  * @param reach the methods of the main code, including itself
+ * @param direct those that it reaches by calls with only one possible target, and so not through an interface, an
+ *     overridden method or a function
  * @param usesLibraries whether any of them calls a class outside the project and the JDK
  * @param byName whether it is only hot with all its overloads, so that a test of any of them will do
  */
-public record HotPath(MethodKey method, Set<MethodKey> reach, boolean usesLibraries, boolean byName) {
+public record HotPath(
+        MethodKey method, Set<MethodKey> reach, Set<MethodKey> direct, boolean usesLibraries, boolean byName) {
 
     /** @param start methods that have the same key */
     static HotPath from(List<MainCode.Method> start, MainCode code, boolean byName) {
@@ -24,6 +27,9 @@ public record HotPath(MethodKey method, Set<MethodKey> reach, boolean usesLibrar
         return new HotPath(
                 start.get(0).key(),
                 reached.stream().map(MainCode.Method::key).collect(Collectors.toSet()),
+                ValueFlow.closure(start, code::certainCalleesOf).stream()
+                        .map(MainCode.Method::key)
+                        .collect(Collectors.toSet()),
                 reached.stream()
                         .flatMap(MainCode.Method::targets)
                         .map(MainCode.Target::owner)

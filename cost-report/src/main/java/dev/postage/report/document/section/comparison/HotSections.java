@@ -62,6 +62,7 @@ public final class HotSections {
                             .filter(HotMethod::isUnchecked)
                             .map(method -> gap(method, nameAmong(all, method)))
                             .toList());
+            others.items(Tone.WARNING, missedChanges(all));
         }
         boolean opens = report.outcome() != ExitCode.LIMIT_BREACHED;
         return List.of(
@@ -144,12 +145,41 @@ public final class HotSections {
         List<String> missed = method.affected().stream()
                 .filter(each -> !method.checked().contains(each))
                 .toList();
-        return "The hot method " + name + " was NOT CHECKED: "
-                + (method.costs().stream().allMatch(cost -> cost.before().isEmpty())
-                        ? "it may call changed code, but no test calls it at both commits. Merge a test of it first."
-                        : "no compared test runs "
-                                + ShortNames.withoutPackage(missed.get(0).replace('#', '.'))
-                                + " on its path, as one did at the base. Keep that test until this change is merged.");
+        List<String> ranAtBase =
+                missed.stream().filter(each -> !each.contains("(")).toList();
+        String start = "The hot method " + name + " was NOT CHECKED: ";
+        if (method.costs().stream().allMatch(cost -> cost.before().isEmpty())) {
+            return start + "it may call changed code, but no test calls it at both commits. Merge a test of it first.";
+        }
+        return ranAtBase.isEmpty()
+                ? start + "none of its calls in a compared test reached the change in " + listed(missed.stream())
+                        + ". First merge a test in which it gets there."
+                : start + "no compared test runs " + listed(ranAtBase.stream())
+                        + " on its path, as one did at the base. Keep that test until this change is merged.";
+    }
+
+    /** One sentence for all, because the class files also show calls that never happen. */
+    private static List<String> missedChanges(List<HotMethod> all) {
+        List<HotMethod> methods = all.stream()
+                .filter(it ->
+                        !it.fails() && !it.isUnchecked() && !it.missedChanges().isEmpty())
+                .toList();
+        return methods.isEmpty()
+                ? List.of()
+                : List.of("Not fully checked: "
+                        + listed(methods.stream().map(it -> it.method().qualifiedName()))
+                        + " may reach the change in "
+                        + listed(methods.stream().flatMap(it -> it.missedChanges().stream()))
+                        + ", but no call in a compared test did.");
+    }
+
+    /** @param methods as {@code package.Class#method}, with or without a descriptor */
+    private static String listed(Stream<String> methods) {
+        List<String> names = methods.map(each -> each.replaceFirst("\\(.*", "").replace('#', '.'))
+                .map(ShortNames::withoutPackage)
+                .distinct()
+                .toList();
+        return PlainText.abridged(names, "; ", MAX_NAMED, "method");
     }
 
     private static Content failure(HotMethod method, String name) {
@@ -221,6 +251,9 @@ public final class HotSections {
         }
         if (method.isUnchecked()) {
             return inShard ? "left to the merge" : "not checked";
+        }
+        if (!method.missedChanges().isEmpty()) {
+            return inShard ? "left to the merge" : "not fully checked";
         }
         String mark = method.costs().stream()
                 .findFirst()
