@@ -8,12 +8,15 @@ import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.code.marks.HotMark;
 import dev.postage.report.cost.code.marks.HotMethodFinder;
 import dev.postage.report.cost.code.marks.HotPath;
+import dev.postage.report.cost.code.marks.Mark;
+import dev.postage.report.cost.code.marks.Marks;
 import dev.postage.report.files.SourceSyntax;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.LimitException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds the hot methods of a comparison: those that the user has named, and those marked at either commit. */
@@ -21,9 +24,10 @@ final class HotMarks {
     private final WorkingCopy repository;
     private final Commit now;
     private final HotMethodFinder finder;
+    private final boolean skippedModules;
 
     /**
-     * Begins with the later commit.
+     * Begins with the methods that the user has named.
      *
      * @param names such as {@code Decoder#decode}
      * @throws LimitException if one of them matches no method
@@ -34,35 +38,60 @@ final class HotMarks {
         this.now = now;
         this.finder = new HotMethodFinder(
                 built.classes().values().stream().flatMap(List::stream).toList());
-        HotMark.in(repository.sourcesContaining(now.hash(), HotMark.TEXT)).forEach(finder::add);
+        this.skippedModules = !built.build().unreached().isEmpty();
         for (String name : names) {
-            if (!finder.add(name) && !mayBeInSkippedModule(name, built)) {
+            if (!finder.add(name) && !mayBeInSkippedModule(name)) {
                 throw new LimitException(finder.whyUnknown(name));
             }
         }
     }
 
     /** The change cannot reach such a module, so it was not compiled. */
-    private boolean mayBeInSkippedModule(String name, CountedSuites built)
-            throws LaunchException, InterruptedException {
+    private boolean mayBeInSkippedModule(String name) throws LaunchException, InterruptedException {
         List<String> parts = List.of(name.split("[.$]|(Kt)?#.*", 0));
-        return !built.build().unreached().isEmpty()
+        return skippedModules
                 && !finder.hasClassOf(name)
                 && repository.files(now.hash()).stream()
                         .filter(SourceSyntax::isSource)
                         .anyMatch(file -> parts.contains(file.replaceAll(".*/|\\.\\w+$", "")));
     }
 
-    /** Adds the marks of the base, and warns of those that belong to no method. */
+    /** Adds the marks of both commits, and warns of today's marks of any kind that have no effect. */
     List<HotPath> withThoseOf(Commit base, SavedSuites before, Edits edits, List<String> notes)
             throws LaunchException, InterruptedException {
-        List<HotMark> marks = HotMark.in(repository.sourcesContaining(base.hash(), HotMark.TEXT));
+        Marks today = marksAt(repository, now);
+        List<String> changed = repository.changedFiles(base.hash(), now.hash());
+        finder.add(today, path -> !changed.contains(path) && (skippedModules || !path.startsWith(repository.prefix())));
+        noteOn(today).ifPresent(notes::add);
+        List<HotMark> marks = HotMark.in(repository.filesMatching(base.hash(), Mark.CLUE, Mark.EXTENSIONS));
         Map<MethodKey, MethodKey> successors = edits.currentKeys(
                 marks.isEmpty() ? Set.of() : Set.copyOf(before.methodCosts().methods()));
         for (HotMark mark : marks) {
-            finder.addEarlier(mark, repository.contentOf(now.hash(), mark.path()), successors);
+            finder.addEarlier(mark, repository.contentOf(now.hash(), mark.mark().path()), successors);
         }
         notes.addAll(finder.warnings());
         return finder.paths();
+    }
+
+    /** The warnings on a commit's marks if no ordinary tests are compared. */
+    static Optional<String> noteWithoutTests(WorkingCopy repository, Commit now)
+            throws LaunchException, InterruptedException {
+        Marks marks = marksAt(repository, now);
+        marks.open(Mark.Kind.HOT)
+                .forEach(mark -> marks.reject(
+                        mark, "Hot methods are checked in ordinary tests, but none were compared. Add --tests."));
+        return noteOn(marks);
+    }
+
+    /** The warnings share a note, because a report has room for only a few. */
+    private static Optional<String> noteOn(Marks marks) {
+        return marks.warnings().stream().reduce((first, second) -> first + " " + second);
+    }
+
+    /** Only changed lines get advice here, so a silencing comment that is not needed may still be right. */
+    private static Marks marksAt(WorkingCopy repository, Commit commit) throws LaunchException, InterruptedException {
+        Marks marks = new Marks(repository.filesMatching(commit.hash(), Mark.CLUE, Mark.EXTENSIONS));
+        marks.acceptWellPlacedSilencers();
+        return marks;
     }
 }

@@ -14,7 +14,10 @@ import java.util.List;
  */
 public record SourceText(String path, List<String> lines, String digest) {
 
-    /** Decodes a file as UTF-8, or else as Windows-1252, which has all the letters of Latin-1. */
+    /**
+     * Decodes a file as UTF-8, or else as Windows-1252, which has all the letters of Latin-1.
+     * The ASCII in UTF-16 stays readable, because zero bytes are dropped.
+     */
     public static SourceText of(String path, byte[] content) {
         String asUtf8 = new String(content, StandardCharsets.UTF_8);
         boolean valid = Arrays.equals(asUtf8.getBytes(StandardCharsets.UTF_8), content);
@@ -22,7 +25,8 @@ public record SourceText(String path, List<String> lines, String digest) {
         // saved results have the digest of the UTF-8 reading
         byte[] digest = Sha256.create()
                 .digest(String.join("\n", asUtf8.lines().toList()).getBytes(StandardCharsets.UTF_8));
-        return new SourceText(path, text.lines().toList(), HexFormat.of().formatHex(digest));
+        return new SourceText(
+                path, text.replace("\0", "").lines().toList(), HexFormat.of().formatHex(digest));
     }
 
     /** The line with this number, from 1; empty if the file has no such line. */

@@ -2,6 +2,8 @@ package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.LineCosts;
+import dev.postage.report.cost.code.marks.Mark;
+import dev.postage.report.cost.code.marks.Marks;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.waste.ChangedLineWaste;
 import dev.postage.report.cost.waste.LibraryCalls;
@@ -14,16 +16,17 @@ import dev.postage.report.launch.classpath.SourceFiles;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.ServiceRow;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Applies the {@link WasteRule}s to a program, except where a comment in its source says not to. Not thread-safe. */
 public final class WasteSearch {
-    private static final String MARKER = "postage:ignore";
-
     private final ClassFiles classes;
     private final SourceFiles sources;
+    private final Set<Mark> used = new HashSet<>();
 
     WasteSearch(Program program) {
         this(new ClassFiles(program.classPath()), new SourceFiles(program.directory(), Map.of()));
@@ -55,6 +58,7 @@ public final class WasteSearch {
                 .filter(each -> !failing || !each.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()))
                 .filter(each -> !isMarked(each))
                 .map(this::notingGenerated)
+                .map(this::notingUselessMarks)
                 .sorted(Comparator.comparingLong(each -> -each.line().counts().instructions()))
                 .toList();
         return lines.withWaste(
@@ -68,18 +72,43 @@ public final class WasteSearch {
                 : waste;
     }
 
-    /** Whether a comment silences its line, or the line that pays for it. */
-    public boolean isMarked(Waste waste) {
-        return isMarked(waste.line()) || isMarked(waste.payer());
+    /** Nothing searches all the sources of a program for marks, so the advice warns of those in its own file. */
+    private Waste notingUselessMarks(Waste waste) {
+        Marks marks = new Marks(Map.of(pathOf(waste.line()), textOf(waste.line())));
+        marks.acceptWellPlacedSilencers();
+        marks.open(Mark.Kind.HOT).forEach(marks::accept);
+        return new Waste(
+                waste.rule(),
+                waste.line(),
+                marks.warnings().stream().reduce(waste.remedy(), (text, next) -> text + " " + next));
     }
 
-    /** The comment is at the end of the line, or has the line above to itself. */
+    /** Whether a comment silences its line, or the line that pays for it. */
+    public boolean isMarked(Waste waste) {
+        // both lines may have a comment, and each of those counts as used
+        boolean atPayer = isMarked(waste.payer());
+        return isMarked(waste.line()) || atPayer;
+    }
+
+    /** Whether a comment silences it. */
     public boolean isMarked(LineCost line) {
-        List<String> text = sources.lines(line.className(), line.file());
-        int index = line.line() - 1;
-        return index >= 0
-                && index < text.size()
-                && (text.get(index).contains(MARKER)
-                        || (index > 0 && text.get(index - 1).matches("\\s*/[/*].*" + MARKER + ".*")));
+        List<Mark> found = Mark.in(pathOf(line), textOf(line)).stream()
+                .filter(mark -> mark.silences(line.line()))
+                .toList();
+        used.addAll(found);
+        return !found.isEmpty();
+    }
+
+    /** The comments that have silenced advice so far. */
+    public Set<Mark> usedMarks() {
+        return Set.copyOf(used);
+    }
+
+    private String pathOf(LineCost line) {
+        return sources.find(line.className(), line.file()).orElse("");
+    }
+
+    private String textOf(LineCost line) {
+        return String.join("\n", sources.lines(line.className(), line.file()));
     }
 }

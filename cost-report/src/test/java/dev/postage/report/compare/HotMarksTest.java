@@ -1,5 +1,6 @@
 package dev.postage.report.compare;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.sample.Sources;
 import dev.postage.report.verdict.LimitException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which names {@code --hot} accepts in a project with the classes {@code Decoder} and {@code Invoice}. */
+/** Which names {@code --hot} accepts and which marks get a warning, if only the class {@code Decoder} was built. */
 final class HotMarksTest {
     private static final String DECODER = "class Decoder { void decode() {} }";
     private static final Cleanup CLEANUP = new Cleanup();
@@ -32,7 +34,9 @@ final class HotMarksTest {
     @BeforeAll
     static void buildOnlyTheDecoder(@TempDir Path project, @TempDir Path scratch) throws Exception {
         Files.writeString(project.resolve("Decoder.java"), DECODER);
-        Files.writeString(project.resolve("Invoice.kt"), "fun total() = 0");
+        Files.writeString(project.resolve("Invoice.kt"), "// Postage: hot\nfun total() = 0 // postage:ignore");
+        Files.writeString(project.resolve("Till.java"), "class Till {\r\n// postage-hot\r\n}", StandardCharsets.UTF_16);
+        Files.writeString(project.resolve("README.md"), "// postage:hot");
         GitShell.run(project, "git init -q && git add . && git commit -qm a");
         repository = new WorkingCopy(project, scratch, CLEANUP);
         built = Sources.classFiles(scratch, "Decoder", DECODER).stream()
@@ -63,6 +67,15 @@ final class HotMarksTest {
         assertThatThrownBy(() -> marks("Receipt#total", "billing"))
                 .isInstanceOf(LimitException.class)
                 .hasMessageContaining("--hot 'Receipt#total' matches no method");
+    }
+
+    @Test
+    void hotMarksGetAWarningIfNoTestsAreCompared() throws Exception {
+        assertThat(HotMarks.noteWithoutTests(repository, new Commit("now", repository.commit("HEAD"))))
+                .get()
+                .asString()
+                .contains("The mark at Invoice.kt:1 has no effect", "Add --tests", "The mark at Till.java:2 has")
+                .doesNotContain("Invoice.kt:2", "README");
     }
 
     private static HotMarks marks(String name, String... skippedModules) throws Exception {

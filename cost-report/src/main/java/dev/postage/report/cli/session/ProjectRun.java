@@ -5,8 +5,9 @@ import dev.postage.report.compare.builds.Build;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
-import dev.postage.report.cost.code.marks.HotMark;
 import dev.postage.report.cost.code.marks.HotMethodFinder;
+import dev.postage.report.cost.code.marks.Mark;
+import dev.postage.report.cost.code.marks.Marks;
 import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SuiteLineCosts;
@@ -64,14 +65,18 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         writer.requireWritable();
         ProjectTests.Counted counted = count("methods=lines");
         SourceFiles sources = new SourceFiles(counted.root(), Map.of());
+        Marks marks = new Marks(sources.matching(Mark.CLUE, Mark.EXTENSIONS));
+        WasteSearch search = new WasteSearch(new ClassFiles(counted.classFolders()), sources);
         SuiteLineCosts lines = new SuiteLineSearch(
-                        new WasteSearch(new ClassFiles(counted.classFolders()), sources),
+                        search,
                         noAdvice,
                         (type, file) -> sources.onlyText(type, file)
                                 .map(text -> SourceVersion.of(text.digest()))
                                 .orElse(SourceVersion.unknown(file + " was not found, or is in several modules.")))
                 .in(counted.suite())
-                .with(hotMethods(counted, sources, hot));
+                .with(hotMethods(counted, marks, hot));
+        search.usedMarks().forEach(marks::accept);
+        marks.warnings().forEach(console::note);
         if (lines.costliest().isEmpty()) {
             throw new LaunchException(counted.failure()
                     .orElse("the tests ran no lines of the main code that Postage can count."
@@ -90,22 +95,20 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         return report;
     }
 
-    private List<HotMethod> hotMethods(ProjectTests.Counted counted, SourceFiles sources, List<String> names)
+    private List<HotMethod> hotMethods(ProjectTests.Counted counted, Marks marks, List<String> names)
             throws IOException {
-        List<HotMark> marks = HotMark.in(sources.containing(HotMark.TEXT));
-        if (marks.isEmpty() && names.isEmpty()) {
+        if (marks.open(Mark.Kind.HOT).isEmpty() && names.isEmpty()) {
             return List.of();
         }
         BuildLayout layout = new BuildLayout(counted.classFolders(), List.of(), List.of());
         HotMethodFinder finder = new HotMethodFinder(
                 new BuildFolders(counted.root(), counted.root(), layout).classes(/* tests= */ false));
-        marks.forEach(finder::add);
+        finder.add(marks, path -> false);
         for (String name : names) {
             if (!finder.add(name)) {
                 throw new UsageException(finder.whyUnknown(name));
             }
         }
-        finder.warnings().forEach(console::note);
         return finder.paths().stream()
                 .map(path -> HotMethod.measured(path.method(), List.of(counted.suite())))
                 .toList();

@@ -4,7 +4,6 @@ import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.compare.tools.ShellQuoting;
 import dev.postage.report.files.Sha256;
-import dev.postage.report.files.SourceSyntax;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.TempFolder;
@@ -189,21 +188,30 @@ public final class WorkingCopy {
         return matches;
     }
 
-    /** The source files of a commit that contain a text, by their paths, without those in submodules. */
-    public Map<String, String> sourcesContaining(String commit, String text)
+    /**
+     * The texts of the files with a match, by their paths. Like {@link #search}, it includes submodules, but it ignores
+     * case and reads binary files too.
+     */
+    public Map<String, String> filesMatching(String commit, String pattern, List<String> extensions)
             throws LaunchException, InterruptedException {
-        String found = store(repository)
-                .git()
-                .run("grep", "-IlzF", "--no-color", "--full-name", "-e", text, commit, "--")
-                .text();
-        Map<String, String> sources = new TreeMap<>();
-        for (String name : found.split("\0", 0)) {
-            if (name.startsWith(commit + ":") && SourceSyntax.isSource(name)) {
-                String path = name.substring(commit.length() + 1);
-                sources.put(path, contentOf(commit, path));
+        PrivateClone top = store(repository);
+        Map<String, String> files = new TreeMap<>();
+        for (PrivateClone store : stores.values()) {
+            String tree = store.equals(top) ? commit : "HEAD";
+            List<String> arguments = new ArrayList<>(List.of(pattern, tree, "--"));
+            extensions.forEach(extension -> arguments.add("*." + extension));
+            Git git = store.git().with("LC_ALL", "C");
+            String found = git.run(Git.words("grep -lziE --no-color --full-name -e", arguments))
+                    .text();
+            for (String name : found.split("\0", 0)) {
+                if (name.startsWith(tree + ":")) {
+                    files.putIfAbsent(
+                            name.substring(tree.length() + 1),
+                            git.run("cat-file", "blob", name).text());
+                }
             }
         }
-        return sources;
+        return files;
     }
 
     /** The text of a file at a commit; empty if it has no such file. */

@@ -109,15 +109,18 @@ public final class SourceFiles {
                         == release);
     }
 
-    /** The source files that contain a text, by their paths from the root. */
-    public Map<String, String> containing(String text) {
+    /** The texts of the files in which a line has a match, whatever its case, by their paths from the root. */
+    public Map<String, String> matching(String pattern, List<String> extensions) {
+        Predicate<String> matches =
+                Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).asPredicate();
         Map<String, String> found = new TreeMap<>();
         index();
         byName.values().stream()
                 .flatMap(List::stream)
-                .filter(file -> SourceSyntax.isSource(Folders.name(file)))
+                .filter(file ->
+                        extensions.stream().anyMatch(end -> Folders.name(file).endsWith("." + end)))
                 .flatMap(file -> read(file).stream())
-                .filter(source -> source.lines().stream().anyMatch(line -> line.contains(text)))
+                .filter(source -> source.lines().stream().anyMatch(matches))
                 .forEach(source -> found.put(source.path(), String.join("\n", source.lines())));
         return found;
     }

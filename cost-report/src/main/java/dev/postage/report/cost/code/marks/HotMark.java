@@ -3,7 +3,6 @@ package dev.postage.report.cost.code.marks;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.files.SourceSyntax;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A comment that marks the method below it as hot.
- *
- * @param path of its file, with forward slashes
- * @param source the text of that file
- * @param position that of the start of its line in the text
- */
-public record HotMark(String path, String source, int position) {
-    public static final String TEXT = "postage:hot";
-
-    private static final Pattern MARK = Pattern.compile("(?m)^[\\h/*]*+" + TEXT + "(?![\\w-])");
+/** Reads the declaration that a mark makes hot, which begins on the mark's line or below it. */
+public record HotMark(Mark mark) {
     private static final Pattern ANNOTATION = Pattern.compile("@(?!interface\\b)[\\w.:]++");
 
     /** Modifiers and types, and then the name. */
@@ -40,20 +30,13 @@ public record HotMark(String path, String source, int position) {
     private static final Pattern TYPE = Pattern.compile(
             "\\b(?:class|interface|enum|record|object)\\s+(\\w+)|\\b([A-Z][A-Z_0-9]+)\\s*(?:\\(.*\\)\\s*)?\\{");
 
-    private static final Pattern NO_METHOD = Pattern.compile(
-            "\\b(class|interface|enum|record|object|val|var|return|new|throw|else|assert)\\s|->|^[\\w.\\s]*\\.\\s*$");
+    private static final Pattern NO_METHOD =
+            Pattern.compile("\\b(class|interface|enum|record|object|val|var|return|new|throw|else|assert)\\s|->"
+                    + "|(?s)^(?!.*\\bfun\\s).*\\.\\s*$");
 
-    /** The marks in some source files, which are given by their paths. */
+    /** The hot marks in some source files, which are given by their paths. */
     public static List<HotMark> in(Map<String, String> sources) {
-        List<HotMark> marks = new ArrayList<>();
-        sources.forEach((path, source) -> SourceSyntax.commentsIn(source)
-                .filter(comment -> MARK.matcher(comment.group()).find())
-                .forEach(comment -> marks.add(new HotMark(path, source, lineStart(source, comment.start())))));
-        return marks;
-    }
-
-    private static int lineStart(String source, int position) {
-        return source.lastIndexOf('\n', position - 1) + 1;
+        return new Marks(sources).open(Mark.Kind.HOT).stream().map(HotMark::new).toList();
     }
 
     /**
@@ -79,8 +62,8 @@ public record HotMark(String path, String source, int position) {
 
     /** Empty if anything but a method follows. */
     Optional<Declaration> declaration() {
-        String code = withoutAnnotations(SourceSyntax.codeOf(source));
-        Matcher head = HEAD.matcher(code).region(position, code.length());
+        String code = codeOf(mark.source());
+        Matcher head = HEAD.matcher(code).region(mark.position(), code.length());
         if (!head.lookingAt() || NO_METHOD.matcher(head.group(1)).find()) {
             return Optional.empty();
         }
@@ -101,7 +84,7 @@ public record HotMark(String path, String source, int position) {
 
     private List<String> typesAround(String code) {
         Deque<String> open = new ArrayDeque<>();
-        BRACE.matcher(code).region(0, position).results().forEach(brace -> {
+        BRACE.matcher(code).region(0, mark.position()).results().forEach(brace -> {
             if (brace.group().equals("}")) {
                 open.pollLast();
             } else if (brace.group().endsWith("{")) {
@@ -112,7 +95,9 @@ public record HotMark(String path, String source, int position) {
         return List.copyOf(open);
     }
 
-    private static String withoutAnnotations(String code) {
+    /** The text with spaces in place of its comments, literals and annotations. */
+    static String codeOf(String source) {
+        String code = SourceSyntax.codeOf(source);
         StringBuilder rest = new StringBuilder(code);
         ANNOTATION.matcher(code).results().forEach(found -> {
             int end = code.startsWith("(", found.end()) ? afterParentheses(code, found.end()) : found.end();
@@ -133,43 +118,34 @@ public record HotMark(String path, String source, int position) {
 
     /** The place of the same declaration in another version of the file, whether or not it is marked there. */
     Optional<HotMark> movedTo(String other) {
-        String code = withoutAnnotations(SourceSyntax.codeOf(other));
+        String code = codeOf(other);
         return declaration().stream()
                 .map(own -> Stream.of(own.signature().split(" ", 0))
                         .map(Pattern::quote)
                         .collect(Collectors.joining("\\s+")))
                 .flatMap(signature -> Pattern.compile(signature).matcher(code).results())
-                .map(found -> new HotMark(path, other, lineStart(other, found.start())))
-                .filter(mark -> mark.declaration().equals(declaration()))
+                .map(found ->
+                        new HotMark(new Mark(mark.path(), other, Mark.lineStart(other, found.start()), mark.kind())))
+                .filter(moved -> moved.declaration().equals(declaration()))
                 .findFirst();
     }
 
     /** Whether a class was compiled from its file, as far as names tell. */
     boolean isSourceOf(CompiledClass type) {
-        return type.sourceFile().equals(fileName()) && isInPackage(type.name());
+        String topLevel = type.name().replaceAll(".*\\.|\\$.*", "");
+        boolean inFile = type.sourceFile().isEmpty()
+                ? mark.source().contains(topLevel) && declares(topLevel)
+                : type.sourceFile().equals(mark.fileName());
+        return inFile && isInPackage(type.name());
+    }
+
+    private boolean declares(String type) {
+        return TYPE.matcher(codeOf(mark.source())).results().anyMatch(found -> type.equals(found.group(1)));
     }
 
     boolean isInPackage(String className) {
         return className
                 .substring(0, Math.max(0, className.lastIndexOf('.')))
-                .equals(SourceSyntax.packageOf(fileName(), source));
-    }
-
-    String fileName() {
-        return path.substring(path.lastIndexOf('/') + 1);
-    }
-
-    /** From 1. */
-    int line() {
-        return 1
-                + (int) source.chars()
-                        .limit(position)
-                        .filter(each -> each == '\n')
-                        .count();
-    }
-
-    /** Such as {@code Decoder.java:12}. */
-    String place() {
-        return fileName() + ":" + line();
+                .equals(SourceSyntax.packageOf(mark.fileName(), mark.source()));
     }
 }

@@ -36,16 +36,26 @@ public final class HotMethodFinder {
         this.code = new MainCode(classes.stream());
     }
 
-    /** Adds a mark in today's sources. One in a module that was not built is of no interest. */
-    public void add(HotMark mark) {
-        marks.add(mark);
-        List<MainCode.Method> methods = methodsAt(mark);
-        marked.addAll(methods);
-        boolean built =
-                classes.stream().anyMatch(mark::isSourceOf) || mark.path().matches("(.*/)?src/\\w*[Tt]est.*");
-        if (methods.isEmpty() && (built || mark.declaration().isEmpty())) {
-            warnings.add("The " + HotMark.TEXT + " at " + mark.place() + " marks nothing."
-                    + " Put it directly above a method of the main code.");
+    /**
+     * Adds the hot marks in today's sources, and accepts those that belong to a method.
+     *
+     * @param skipped whether the build had no need to compile the file at a path
+     */
+    public void add(Marks all, Predicate<String> skipped) {
+        for (Mark each : all.open(Mark.Kind.HOT)) {
+            HotMark mark = new HotMark(each);
+            marks.add(mark);
+            List<MainCode.Method> methods = methodsAt(mark);
+            marked.addAll(methods);
+            boolean unbuilt = mark.declaration().isPresent()
+                    && !each.path().matches("(.*/)?src/\\w*[Tt]est.*")
+                    && classes.stream().noneMatch(mark::isSourceOf);
+            if (!methods.isEmpty() || (unbuilt && skipped.test(each.path()))) {
+                all.accept(each);
+            } else if (unbuilt) {
+                all.reject(
+                        each, "The build compiled no main code from there. Add the file or its module to the build.");
+            }
         }
     }
 
@@ -61,21 +71,22 @@ public final class HotMethodFinder {
                 || namesakes(mark).anyMatch(other -> other.declaration().equals(declared))) {
             return;
         }
-        List<MainCode.Method> same = mark.movedTo(today).map(this::methodsAt).orElse(List.of());
+        String text = Mark.normalised(today);
+        List<MainCode.Method> same = mark.movedTo(text).map(this::methodsAt).orElse(List.of());
         List<MainCode.Method> methods = same.isEmpty() ? successorsOf(mark, successors) : same;
         marked.addAll(methods);
         if (methods.isEmpty()
-                && !today.equals(mark.source())
+                && !text.equals(mark.mark().source())
                 && namesakes(mark).findAny().isEmpty()) {
-            warnings.add("The hot method at " + mark.place() + " of the base is gone. If another has taken its place,"
-                    + " mark that with " + HotMark.TEXT + ".");
+            warnings.add("The hot method at " + mark.mark().place()
+                    + " of the base is gone. If another has taken its place," + " mark that with postage:hot.");
         }
     }
 
     /** Today's marks on methods of the same name, in the same class. */
     private Stream<HotMark> namesakes(HotMark mark) {
         return marks.stream()
-                .filter(other -> other.path().equals(mark.path()))
+                .filter(other -> other.mark().path().equals(mark.mark().path()))
                 .filter(other -> nameOf(other).equals(nameOf(mark))
                         && other.declaration()
                                 .map(HotMark.Declaration::types)
@@ -87,7 +98,7 @@ public final class HotMethodFinder {
         if (namesakes(mark).findAny().isPresent()) {
             return List.of();
         }
-        String topLevel = mark.fileName().replaceFirst("\\.\\w+$", "");
+        String topLevel = mark.mark().fileName().replaceFirst("\\.\\w+$", "");
         Stream<MainCode.Method> renamed = successors.keySet().stream()
                 .filter(old -> hasName(old.name(), nameOf(mark))
                         && SourceNames.withoutPackage(old.className()).matches(Pattern.quote(topLevel) + "(Kt|\\$.*)?")
@@ -145,9 +156,14 @@ public final class HotMethodFinder {
     /** Overloads are told apart by their lines. A method without code has none, but stands for its implementations. */
     private List<MainCode.Method> methodsAt(HotMark mark) {
         if (mark.declaration().filter(HotMark.Declaration::hasBody).isEmpty()) {
-            return abstractMethodsAt(mark).flatMap(this::withCode).toList();
+            return likeliest(mark, named(mark).filter(MainCode.Method::isAbstract))
+                    .flatMap(this::withCode)
+                    .toList();
         }
-        int line = mark.line();
+        if (named(mark).allMatch(method -> method.firstLineFrom(0).isEmpty())) {
+            return likeliest(mark, named(mark)).flatMap(this::withCode).toList();
+        }
+        int line = mark.mark().line();
         return named(mark)
                 .filter(method -> method.firstLineFrom(line).isPresent())
                 // Kotlin names a local function after the one around it
@@ -157,15 +173,27 @@ public final class HotMethodFinder {
                 .toList();
     }
 
-    /** The overloads with as many parameters, or else all: Kotlin adds some of its own. */
-    private Stream<MainCode.Method> abstractMethodsAt(HotMark mark) {
-        List<MainCode.Method> all =
-                named(mark).filter(MainCode.Method::isAbstract).toList();
-        List<MainCode.Method> alike = all.stream()
-                .filter(method -> Type.getArgumentCount(method.node().desc)
-                        == mark.declaration().orElseThrow().parameters())
-                .toList();
-        return (alike.isEmpty() ? all : alike).stream();
+    /**
+     * Tells namesakes without line numbers apart by their class and parameters. A trait that none of them has is
+     * ignored, because compilers add parameters and erase types.
+     */
+    private static Stream<MainCode.Method> likeliest(HotMark mark, Stream<MainCode.Method> namesakes) {
+        List<MainCode.Method> left = namesakes.toList();
+        for (Predicate<MainCode.Method> trait :
+                mark.declaration().map(HotMethodFinder::traitsOf).orElse(List.of())) {
+            left = left.stream().anyMatch(trait) ? left.stream().filter(trait).toList() : left;
+        }
+        return left.stream();
+    }
+
+    private static List<Predicate<MainCode.Method>> traitsOf(HotMark.Declaration declared) {
+        return List.of(
+                method -> ("/" + method.type().name).endsWith("/" + String.join("$", declared.types())),
+                method -> Type.getArgumentCount(method.node().desc) == declared.parameters(),
+                method -> Stream.of(Type.getArgumentTypes(method.node().desc))
+                        .map(type -> Pattern.quote(type.getClassName().replaceFirst(".*[.$]", "")))
+                        .collect(Collectors.joining("[ <].*\\b", ".*\\b", "[ <].*"))
+                        .transform(declared.signature().replace("...", "[]")::matches));
     }
 
     private Stream<MainCode.Method> named(HotMark mark) {
@@ -208,7 +236,7 @@ public final class HotMethodFinder {
                 .filter(method -> (method.node().access & Opcodes.ACC_BRIDGE) == 0);
     }
 
-    /** Sentences on the marks that belong to no method. */
+    /** Sentences on the hot methods of the base that are gone. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }

@@ -59,23 +59,28 @@ final class ChangedHotMarksTest {
     }
 
     @Test
-    void saysNothingAboutAModuleThatWasNotBuilt() {
+    void saysNothingAboutAModuleThatNeededNoBuild() {
         String source = sourceOf("HOT void read(int a) {}");
         HotMethodFinder finder = new HotMethodFinder(List.of());
-        HotMark.in(Map.of(PATH, source)).forEach(finder::add);
+        Marks marks = new Marks(Map.of(PATH, source));
+        finder.add(marks, PATH::equals);
         HotMark.in(Map.of(PATH, source)).forEach(mark -> finder.addEarlier(mark, source, Map.of()));
 
         assertThat(finder.warnings()).isEmpty();
+        assertThat(marks.warnings()).isEmpty();
         assertThat(finder.hasClassOf("Decoder#read")).isFalse();
     }
 
     @Test
-    void warnsOfAMarkInTheTests() {
-        HotMethodFinder finder = new HotMethodFinder(List.of());
-        HotMark.in(Map.of("src/test/java/shop/Decoder.java", sourceOf("HOT void read(int a) {}")))
-                .forEach(finder::add);
+    void warnsOfAMarkInTheTestsOrInAFileThatTheBuildLeavesOut() {
+        String source = sourceOf("HOT void read(int a) {}");
+        Marks marks = new Marks(Map.of("src/test/java/shop/Fake.java", source, PATH, source));
+        new HotMethodFinder(List.of()).add(marks, path -> path.contains("test"));
 
-        assertThat(finder.warnings()).singleElement().asString().contains("Decoder.java:2 marks nothing");
+        assertThat(marks.warnings())
+                .satisfiesExactlyInAnyOrder(
+                        test -> assertThat(test).contains("Fake.java:2", "a method of the main code"),
+                        main -> assertThat(main).contains("Decoder.java:2", "compiled no main code"));
     }
 
     private HotMethodFinder compare(String before, String now) throws IOException {
@@ -83,7 +88,7 @@ final class ChangedHotMarksTest {
         HotMethodFinder finder = new HotMethodFinder(Sources.classFiles(folder, "Decoder", today, "-g").stream()
                 .flatMap(bytes -> CompiledClass.of(bytes, false).stream())
                 .toList());
-        HotMark.in(Map.of(PATH, today)).forEach(finder::add);
+        finder.add(new Marks(Map.of(PATH, today)), path -> false);
         HotMark.in(Map.of(PATH, sourceOf(before))).forEach(mark -> finder.addEarlier(mark, today, Map.of()));
         return finder;
     }

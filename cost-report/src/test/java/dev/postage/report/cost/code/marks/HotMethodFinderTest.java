@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class HotMethodFinderTest {
     private static final String PATH = "src/main/java/shop/Decoder.java";
@@ -69,6 +70,10 @@ final class HotMethodFinderTest {
         return (place.isEmpty() ? SOURCE : SOURCE.replace("@" + place, "// postage:hot")).replaceAll("@\\d", "");
     }
 
+    private static Marks marksAt(String place) {
+        return new Marks(Map.of(PATH, markedAt(place)));
+    }
+
     private static HotMark markIn(String source) {
         return HotMark.in(Map.of(PATH, source)).get(0);
     }
@@ -92,20 +97,35 @@ final class HotMethodFinderTest {
     })
     void marksTheDeclarationThatFollows(String place, String method) {
         HotMethodFinder finder = new HotMethodFinder(classes);
-        finder.add(markIn(markedAt(place)));
+        Marks marks = marksAt(place);
+        finder.add(marks, path -> false);
 
         assertThat(namesIn(finder)).isEqualTo(method);
-        assertThat(finder.warnings()).isEmpty();
+        assertThat(marks.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-g:none", "-g:source", "-g:lines"})
+    void needsNoDebugInformation(String option) throws IOException {
+        HotMethodFinder finder =
+                new HotMethodFinder(Sources.classFiles(folder, "Decoder", markedAt(""), option).stream()
+                        .flatMap(bytes -> CompiledClass.of(bytes, false).stream())
+                        .toList());
+        List.of("3", "4", "0").forEach(place -> finder.add(marksAt(place), path -> false));
+
+        assertThat(namesIn(finder).split(" ", 0))
+                .containsExactlyInAnyOrder("Decoder#<init>(", "Decoder#decode([B", "Decoder$Printer#take(LString;");
     }
 
     @ParameterizedTest
     @CsvSource({"1, 2", "2, 4", "7, 15"})
     void warnsOfAMarkAboveAClassAFieldOrAStatement(String place, int line) {
         HotMethodFinder finder = new HotMethodFinder(classes);
-        finder.add(markIn(markedAt(place)));
+        Marks marks = marksAt(place);
+        finder.add(marks, path -> false);
 
         assertThat(finder.paths()).isEmpty();
-        assertThat(finder.warnings()).singleElement().asString().contains("Decoder.java:" + line + " marks nothing");
+        assertThat(marks.warnings()).singleElement().asString().contains("Decoder.java:" + line + " has no effect");
     }
 
     @Test
@@ -128,7 +148,7 @@ final class HotMethodFinderTest {
                 "class A { class V3 {\nint unpack(int b) {}\nint pack(int b) {} }\nclass V5 {\n%s\nint pack(int b) {} } }";
 
         assertThat(markIn(source.formatted("// postage:hot")).movedTo(source.formatted("")))
-                .map(HotMark::line)
+                .map(moved -> moved.mark().line())
                 .contains(6);
     }
 
@@ -146,6 +166,7 @@ final class HotMethodFinderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             @JvmName("x") internal suspend fun <T> Flow<T>.decode(n: Int = f()): T = g()| decode | true
+            fun ByteArray.decode(): Frame {                                             | decode | true
             fun `reads a frame`() {                                                     | reads a frame | true
             fun take(item: T): Int fun other() {}                                       | take | false
             constructor(size: Int) : this(size, 0) {}                                   | <init> | true
@@ -175,7 +196,7 @@ final class HotMethodFinderTest {
     @Test
     void aPathGoesThroughAnonymousClasses() {
         HotMethodFinder finder = new HotMethodFinder(classes);
-        finder.add(markIn(markedAt("4")));
+        finder.add(marksAt("4"), path -> false);
 
         assertThat(finder.paths().get(0).reach())
                 .map(MethodKey::name)
