@@ -121,7 +121,8 @@ public final class Shards {
                         .map(ReportedTest::module)
                         .filter(module -> !countedAtBase.contains(module))
                         .distinct()
-                        .toList());
+                        .toList(),
+                List.copyOf(findings.modulesWithSuspects()));
     }
 
     /** What a shard leaves behind if it never gets to its report. It cannot be merged into a pass. */

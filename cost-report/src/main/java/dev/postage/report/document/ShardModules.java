@@ -3,12 +3,15 @@ package dev.postage.report.document;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Unchecked;
+import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.account.ShardPolicy;
 import dev.postage.report.verdict.account.ShardedModule;
 import dev.postage.report.verdict.account.ShardedModule.State;
+import dev.postage.report.verdict.change.OwnGrowth;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,10 +72,20 @@ public final class ShardModules {
     /** Says why a merge cannot pass, if no shard can see the reason alone. */
     public Stream<String> notes() {
         return policy.modules().stream()
-                .filter(module -> module.isPartlyLost() || module.hasReplacedAllTests())
-                .map(module -> "NOT CHECKED: "
-                        + (module.name().isEmpty() ? "the project" : "the module " + module.name())
-                        + (module.isPartlyLost() ? lossOf(module.name()) : " has only new tests, in all shards."));
+                .flatMap(module -> problemOf(module).stream()
+                        .map(problem -> "NOT CHECKED: "
+                                + (module.name().isEmpty() ? "the project" : "the module " + module.name()) + problem));
+    }
+
+    private Optional<String> problemOf(ShardedModule module) {
+        if (module.isPartlyLost()) {
+            return Optional.of(lossOf(module.name()));
+        }
+        if (module.hasSuspectElsewhere()) {
+            return Optional.of(" has a test that costs more, and only another shard ran the changed library or code"
+                    + " that may explain it. Run postage compare without --shard to decide.");
+        }
+        return Optional.of(" has only new tests, in all shards.").filter(any -> module.hasReplacedAllTests());
     }
 
     private String lossOf(String module) {
@@ -87,24 +100,44 @@ public final class ShardModules {
     }
 
     private static Set<State> statesOf(String module, ReportDocument report) {
-        Stream<State> ofSuite = report.suites().stream()
-                .filter(suite -> isOf(module, suite))
-                .flatMap(suite ->
-                        hasOnlyNewTests(suite) ? Stream.of(State.COUNTED, State.ONLY_NEW) : Stream.of(State.COUNTED));
+        Stream<State> ofSuite =
+                report.suites().stream().filter(suite -> isOf(module, suite)).flatMap(ShardModules::statesOf);
         Stream<State> ofGaps = gapsOf(report).entrySet().stream()
                 .filter(state -> state.getValue().contains(module))
                 .map(Map.Entry::getKey);
         return Stream.concat(ofSuite, ofGaps).collect(Collectors.toSet());
     }
 
+    private static Stream<State> statesOf(TestSuite suite) {
+        if (hasOnlyNewTests(suite)) {
+            return Stream.of(State.COUNTED, State.ONLY_NEW);
+        }
+        Set<TestSuite.TestName> waived = suite.checked().notChecked().stream()
+                .filter(row -> row.reason() == Unchecked.WAIVED)
+                .map(row -> new TestSuite.TestName(row.name(), row.descriptor()))
+                .collect(Collectors.toSet());
+        boolean unexplained = suite.limits().stream()
+                .anyMatch(check -> waived.contains(check.test())
+                        && Waiver.SAME_CODE.explains(check.waiver())
+                        && OwnGrowth.isRepeatable(check.measure().id()));
+        return unexplained ? Stream.of(State.COUNTED, State.UNEXPLAINED) : Stream.of(State.COUNTED);
+    }
+
     private static Map<State, List<String>> gapsOf(ReportDocument report) {
         ShardResult.Gaps gaps = ShardResult.in(report).orElseThrow().gaps();
         return new EnumMap<>(Map.of(
-                State.INCOMPLETE, gaps.uncheckedModules(),
-                State.LOST, gaps.lostModules(),
-                State.FAILING, gaps.failingModules(),
-                State.COUNTED_AT_BASE, gaps.countedAtBase(),
-                State.FAILING_AT_BASE, gaps.failingAtBase()));
+                State.INCOMPLETE,
+                gaps.uncheckedModules(),
+                State.LOST,
+                gaps.lostModules(),
+                State.FAILING,
+                gaps.failingModules(),
+                State.COUNTED_AT_BASE,
+                gaps.countedAtBase(),
+                State.FAILING_AT_BASE,
+                gaps.failingAtBase(),
+                State.RAN_SUSPECT,
+                gaps.withSuspects()));
     }
 
     private static boolean isOf(String module, TestSuite suite) {

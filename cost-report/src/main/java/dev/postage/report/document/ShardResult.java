@@ -22,6 +22,7 @@ public record ShardResult(
      * @param failingModules the modules in which all its tests fail
      * @param countedAtBase the modules in which it counted tests at the earlier commit
      * @param failingAtBase those in which all its tests failed there
+     * @param withSuspects those in which it ran a change that may explain the growth of any test, such as a library
      */
     public record Gaps(
             List<String> unmatchedLimits,
@@ -29,7 +30,8 @@ public record ShardResult(
             List<String> lostModules,
             List<String> failingModules,
             @OmittedIfEmpty List<String> countedAtBase,
-            @OmittedIfEmpty List<String> failingAtBase) {}
+            @OmittedIfEmpty List<String> failingAtBase,
+            @OmittedIfEmpty List<String> withSuspects) {}
 
     /**
      * What all shards of a comparison have in common.

@@ -33,6 +33,7 @@ public final class Findings {
     private final List<String> notes = new ArrayList<>();
     private final List<String> background = new ArrayList<>();
     private final Set<String> uncheckedModules = new TreeSet<>();
+    private final Set<String> modulesWithSuspects = new TreeSet<>();
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
     private final List<Finding> inCode = new ArrayList<>();
@@ -99,6 +100,11 @@ public final class Findings {
     /** The modules whose tests were not all counted on both sides, to which callers add. */
     public Set<String> uncheckedModules() {
         return uncheckedModules;
+    }
+
+    /** The modules whose tests ran a change that may explain the growth of any of them, to which callers add. */
+    public Set<String> modulesWithSuspects() {
+        return modulesWithSuspects;
     }
 
     /** Adds what the tests have shown about the code, apart from the changed methods that {@link #finish} is told. */

@@ -11,6 +11,7 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.account.BackgroundRule;
 import dev.postage.report.verdict.account.BackgroundSuspects;
+import dev.postage.report.verdict.cause.Suspects;
 import dev.postage.report.verdict.suite.EditedTests;
 import dev.postage.report.verdict.suite.SameTestVerdict;
 import java.io.IOException;
@@ -70,6 +71,11 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         if (!comparison.hot().all().isEmpty()) {
             findings.addAll(HotSummary.of(comparison, answers.ofHotMethods()).methods());
         }
+        first.stream()
+                .filter(module -> comparison.inShard()
+                        && module.verdict().isCompared()
+                        && !new Suspects(module.changes()).unlinked().isEmpty())
+                .forEach(module -> findings.modulesWithSuspects().add(module.module()));
         return new Settled(verdicts, List.of(inTests(verdicts, old), compared));
     }
 

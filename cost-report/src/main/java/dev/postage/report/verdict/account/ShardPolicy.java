@@ -9,9 +9,10 @@ public record ShardPolicy(List<ShardedModule> modules) {
     public static final Rule<Merge> RULE = new Rule<>(
             "incomplete shards",
             "Merged shards lack part of a module, have only new tests in one that had others, or have no result outside"
-                    + " the modules that they lack.",
+                    + " the modules that they lack. Or a test has grown, and only another shard ran a suspect.",
             it -> it.module().isPartlyLost()
                     || it.module().hasReplacedAllTests()
+                    || it.module().hasSuspectElsewhere()
                     || (it.module().isUnchecked() && !it.othersConclusive()));
 
     /** One module of a merge, with what {@link #ofMerge} is told. */

@@ -23,7 +23,11 @@ public record ShardedModule(String name, List<Set<State>> shards) {
         /** Its build or test JVM broke down, or its tests passed without counts. */
         LOST,
         /** Some or all of its counts are missing at either commit. */
-        INCOMPLETE
+        INCOMPLETE,
+        /** A test has grown enough to fail, but the shard ran no change that can have reached it. */
+        UNEXPLAINED,
+        /** It ran a change that may explain the growth of any test, such as an upgraded library. */
+        RAN_SUSPECT
     }
 
     /** Whether one run of all tests would lack the module's counts at either commit. */
@@ -46,6 +50,11 @@ public record ShardedModule(String name, List<Set<State>> shards) {
         return any(State.COUNTED_AT_BASE)
                 && any(State.ONLY_NEW)
                 && shards.stream().allMatch(shard -> shard.contains(State.COUNTED) == shard.contains(State.ONLY_NEW));
+    }
+
+    /** Whether one run would blame a change that one shard ran for the growth that another has waived. */
+    public boolean hasSuspectElsewhere() {
+        return any(State.UNEXPLAINED) && any(State.RAN_SUSPECT);
     }
 
     private boolean any(State state) {

@@ -18,10 +18,6 @@ public record Suspects(SuiteChanges changes) {
      */
     public List<CodeChange> of(OwnGrowth row, boolean remote) {
         List<CodeChange> ran = changes.ranBy(row);
-        Stream<CodeChange> unlinked = Stream.of(
-                        changes.reach().indirect().stream().filter(change -> change.kind() != CodeChange.Kind.REMOVED),
-                        changes.code().stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY))
-                .flatMap(some -> some);
         List<CodeChange> linked = Stream.of(
                         ran.stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY),
                         ran.stream().filter(CodeChange::callsMore).sorted(Comparator.comparing(CodeChange::kind)),
@@ -35,7 +31,16 @@ public record Suspects(SuiteChanges changes) {
                 .filter(change -> !change.ofTests())
                 .distinct()
                 .toList();
-        return remote && linked.isEmpty() ? unlinked.distinct().toList() : linked;
+        return remote && linked.isEmpty() ? unlinked() : linked;
+    }
+
+    /** The changes that the suite ran, and that can act on a row without any visible link. */
+    public List<CodeChange> unlinked() {
+        return Stream.concat(
+                        changes.reach().indirect().stream().filter(change -> change.kind() != CodeChange.Kind.REMOVED),
+                        changes.code().stream().filter(change -> change.kind() == CodeChange.Kind.LIBRARY))
+                .distinct()
+                .toList();
     }
 
     /**

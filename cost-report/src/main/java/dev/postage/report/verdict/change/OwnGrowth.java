@@ -84,9 +84,12 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
     }
 
     public boolean breaksRepeatableMetric() {
-        return grown.stream()
-                .map(check -> check.limit().measure().id())
-                .anyMatch(metric -> !metric.type().isBuiltIn() || SuiteLimits.isOperation(metric));
+        return grown.stream().map(check -> check.limit().measure().id()).anyMatch(OwnGrowth::isRepeatable);
+    }
+
+    /** Whether the same work has the same count in this metric. */
+    public static boolean isRepeatable(MetricId metric) {
+        return !metric.type().isBuiltIn() || SuiteLimits.isOperation(metric);
     }
 
     /** How many runs are compared. */
