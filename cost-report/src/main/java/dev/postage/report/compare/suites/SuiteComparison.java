@@ -120,8 +120,8 @@ public record SuiteComparison(
 
     private Map<String, ReportDocument> newFailures() {
         Stream<Failed> tests = now.failing().stream()
-                .filter(test ->
-                        !before.failing().contains(test) && !before.troubles().containsKey(test.module()))
+                .filter(test -> !before.failing().contains(test)
+                        && (before.ran().contains(test) || !before.troubles().containsKey(test.module())))
                 .map(test -> new Failed(
                         test.label(),
                         "the test fails: " + now.outcomes().failures().get(test)));

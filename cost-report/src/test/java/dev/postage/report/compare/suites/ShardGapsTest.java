@@ -9,6 +9,7 @@ import dev.postage.report.document.format.TerminalReport;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,14 @@ final class ShardGapsTest {
         assertThat(merged.exitCode()).as(story).isEqualTo(inShards);
         assertThat(TerminalReport.render(merged, false).replaceAll("\\s+", " ").contains("without --shard"))
                 .isEqualTo(inShards == 4);
+    }
+
+    @Test
+    void aTestThatBeginsToFailIsAnErrorEvenIfItsShardHasNoCountsAtTheBase() throws Exception {
+        Project project = new Project("m0", "a lost", "a=1k m0=50 fails", "b=1k m0=50");
+
+        assertThat(whole(project).exitCode()).isEqualTo(1);
+        assertThat(merged(project).exitCode()).isEqualTo(1);
     }
 
     /** The first shard's test at both commits, and the second one's, which stays the same. */
