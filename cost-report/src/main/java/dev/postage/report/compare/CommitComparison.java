@@ -97,6 +97,9 @@ final class CommitComparison {
             if (suites.isEmpty() && !further.isEmpty() && !options.hot().isEmpty()) {
                 throw new LimitException("--hot applies to ordinary tests, but none were compared. Add --tests");
             }
+            if (suites.isEmpty() && !further.isEmpty()) {
+                HotMarks.noteWithoutTests(checkout.repository(), now).ifPresent(findings.notes()::add);
+            }
             if (!further.isEmpty()) {
                 compareFurther(meter, further);
             }
