@@ -65,8 +65,10 @@ final class CompareHotIT {
     private static final String PARSER = """
             package broker;
             public class Parser {
-                // postage:hot
+                // Postage: HOT, since every line comes through here
                 public static int fields(String line) { return [[line|new String(line)]].split(",").length; }
+                // postage:hto
+                static int first(String line) { return line.charAt(0); } // postage:ignore
             }
             """;
 
@@ -111,8 +113,18 @@ final class CompareHotIT {
     }
 
     @Test
+    void warnsOfAMisspeltMarkButNotOfAnIdleSilencingComment() throws Exception {
+        assertThat(Regressions.compare(folder).sentences())
+                .contains("The mark at Parser.java:5 has no effect.")
+                .doesNotContain("Parser.java:6");
+    }
+
+    @Test
     void countShowsWhatEachCosts() throws Exception {
-        assertThat(broker().postage("count", "--hot", "Broker#payload").ends(0).out())
+        var count = broker().postage("count", "--hot", "Broker#payload").ends(0);
+
+        assertThat(count.err()).contains("The mark at Parser.java:5 has", "The mark at Parser.java:6 has");
+        assertThat(count.out())
                 .containsPattern("Broker.payload +1 +7 +2 +\\d+ +BrokerTest.publishes")
                 .containsPattern("Broker.stamp +40 +407 +0 +0 +BrokerTest.pings");
     }

@@ -85,7 +85,7 @@ final class WasteIT {
             public class Main {
                 public static void main(String[] args) throws Exception {
                     for (int i = Integer.parseInt(args[0]); i > 0; i--) {
-                        var metrics = new lib.metrics.Metrics();
+                        var metrics = new lib.metrics.Metrics(); // postage:ignroe
                         metrics.serialize();
                         new CsvMapper();
                     }
@@ -103,6 +103,7 @@ final class WasteIT {
                         "Main.java:4\\).*\\s+Metrics.<init> \\(metrics-1.jar\\) repeatedly builds an ObjectMapper.")
                 .containsPattern("Saves at least [5-9]\\d % of the instructions")
                 .containsPattern("Main.java:5\\).*\\s+Most of that is in \\S+ \\(jackson-databind")
+                .containsPattern("mark\\s+at\\s+Main.java:4\\s+has\\s+no\\s+effect")
                 .containsOnlyOnce("Saves");
     }
 
