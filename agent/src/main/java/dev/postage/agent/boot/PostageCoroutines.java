@@ -196,7 +196,8 @@ public final class PostageCoroutines {
     private static void complete(PostageSuspendCall call, boolean thrown) {
         call.completed = true;
         call.self = null;
-        if (!call.container) {
+        // like other set-up, a container that throws is left out
+        if (!call.container || !thrown) {
             PostageDeliveries.completes(call, thrown);
         }
     }
@@ -212,6 +213,10 @@ public final class PostageCoroutines {
             state.hasDelivered = true;
         }
         PostageDeliveries.enters(state, call.classNumber, call.method, call.self, call, call.delivery);
+        if (call.container && state.currentInvocation != null && state.currentInvocation.call == call) {
+            // the engine's own coroutines, which run the nested tests, belong to the container too
+            PostageScaffolding.frameworkBegins();
+        }
     }
 
     private static void leave(PostageThread state, PostageCoroutineSlice slice) {

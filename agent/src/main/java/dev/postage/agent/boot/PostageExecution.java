@@ -26,6 +26,15 @@ public class PostageExecution {
     /** Whether it is a set-up method that has started something for all tests. */
     public boolean startsOnce;
 
+    /** Whether it is a set-up inside which the framework runs tests. */
+    public boolean container;
+
+    /** Whether it is no part of what its thread was counting for before, as a test is no part of its container. */
+    public boolean separate;
+
+    /** The set-up that a {@link #separate} invocation interrupts, or null. */
+    public PostageExecution interruptedSetUp;
+
     /** The last {@code StackOverflowError} that was thrown; null if none was. */
     public Throwable overflow;
 

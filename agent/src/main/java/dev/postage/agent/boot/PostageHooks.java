@@ -49,8 +49,9 @@ public abstract class PostageHooks {
      */
     protected abstract void leaves(PostageThread state, boolean thrown);
 
-    /** The thread enters a set-up method outside any test. The parameters are those of {@link #enters}. */
-    protected abstract void setUpBegins(PostageThread state, int classNumber, int method, Object self);
+    /** The thread enters a set-up method or container outside any test. See {@link #enters} for the parameters. */
+    protected abstract void setUpBegins(
+            PostageThread state, int classNumber, int method, Object self, boolean container);
 
     /** It leaves that method. */
     protected abstract void setUpEnds(PostageThread state, boolean thrown);

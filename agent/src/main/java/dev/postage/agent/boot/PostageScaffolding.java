@@ -43,7 +43,7 @@ public final class PostageScaffolding {
         }
     }
 
-    /** It ends. Class 0 is the JDK's, and so has no other rows. */
+    /** It ends. Class 0 is the JDK's, and so has no rows of its own. */
     public static void lookUpEnds() {
         ends(0, 0, false);
     }
@@ -127,16 +127,30 @@ public final class PostageScaffolding {
         }
     }
 
-    /** A method begins that runs before or after each test; {@code method} is its first slot. Calls nest. */
-    public static void setUpBegins(Object self, int classNumber, int method) {
+    /** The thread has begun to count for a container, but is still in the test framework. No end follows. */
+    static void frameworkBegins() {
+        begins(0, 1);
+    }
+
+    /**
+     * A method begins that runs before or after each test. Calls nest.
+     *
+     * @param method its first slot
+     * @param container whether it is instead a framework's method that runs a container of tests
+     */
+    public static void setUpBegins(Object self, int classNumber, int method, boolean container) {
         PostageThread state = PostageThreads.current();
         boolean inBackground = state.ownMeter != null && state.ownMeter.top > 0;
-        if (state.setUpDepth++ == 0 && !inBackground && state.primaryCounters == null && state.sheet == null) {
+        boolean outermost = state.setUpDepth++ == 0 && state.primaryCounters == null && state.sheet == null;
+        if (outermost && !inBackground && PostageMethodCosts.on) {
             PostageThread muted = PostageThreads.mute();
             try {
-                PostageThreads.hooks.setUpBegins(state, classNumber, method, self);
+                PostageThreads.hooks.setUpBegins(state, classNumber, method, self, container);
             } finally {
                 PostageThreads.unmute(muted);
+            }
+            if (container) {
+                frameworkBegins();
             }
         }
     }

@@ -28,8 +28,8 @@ public final class PostageSuspendCall {
     /** Whether the function has returned its result or thrown. */
     volatile boolean completed;
 
-    /** Whether this is a lambda test that has registered nested tests. It is not reported, because it runs the test engine. */
-    volatile boolean container;
+    /** Whether this is a lambda test that has registered nested tests. It then counts as set-up. */
+    public volatile boolean container;
 
     /** For a lambda test, the class name of the user's lambda once that has started; otherwise null. */
     public volatile String body;

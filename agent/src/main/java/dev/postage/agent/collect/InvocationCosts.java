@@ -35,8 +35,8 @@ import java.util.Optional;
 
 /**
  * Measures the cost of each invocation of a test or delivery point. A thread that enters one gets empty counters; when
- * it leaves, they are read and added to its previous ones. A nested invocation therefore counts for both points, and
- * recursion is part of the outermost invocation. Thread-safe.
+ * it leaves, they are read and added to its previous ones. A nested invocation therefore counts for both points, unless
+ * the outer one is a container of tests. Recursion is part of the outermost invocation. Thread-safe.
  */
 public final class InvocationCosts {
     private static final String OVERFLOWED = "it overflowed the stack";
@@ -147,8 +147,15 @@ public final class InvocationCosts {
             state.currentInvocation = execution;
             return;
         }
-        boolean nested =
-                execution.around != null && !(execution.around instanceof PostageSlice slice && slice.test != null);
+        boolean inContainer = execution.around == null && state.setUp != null && state.setUp.container;
+        if (state.callTree == null && (inContainer || classNumber == PostageSuspendCall.LAMBDA_TEST)) {
+            execution.separate = true;
+            execution.interruptedSetUp = state.setUp;
+            state.setUp = null;
+        }
+        boolean nested = execution.around != null
+                && !execution.separate
+                && !(execution.around instanceof PostageSlice slice && slice.test != null);
         if (nested) {
             point.nested = true;
         }
@@ -228,9 +235,13 @@ public final class InvocationCosts {
     private InvocationCost collect(PostageThread state, PostageExecution execution) {
         PostagePages.use(state, null);
         state.currentInvocation = execution.around;
+        if (execution.separate) {
+            state.setUp = execution.interruptedSetUp;
+        }
         try {
-            InvocationCost cost = sums.drain(
-                    execution.sheet, execution.outerSheet == null ? SheetPool.inPoints(state) : execution.outerSheet);
+            boolean outermost = execution.outerSheet == null || execution.separate;
+            InvocationCost cost =
+                    sums.drain(execution.sheet, outermost ? SheetPool.inPoints(state) : execution.outerSheet);
             sheets.takeBack(execution);
             return cost;
         } finally {
@@ -271,6 +282,9 @@ public final class InvocationCosts {
 
     /** A call of a suspend function has its result. */
     public synchronized void completes(PostageSuspendCall call, boolean thrown) {
+        if (call.container && call.cost instanceof SuspendedInvocation run) {
+            run.point().container = true;
+        }
         if (call.body != null && call.cost instanceof SuspendedInvocation run) {
             run.point().bodyIn(call.body);
         }

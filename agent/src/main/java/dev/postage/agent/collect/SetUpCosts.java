@@ -12,8 +12,9 @@ import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.SheetPool;
 
 /**
- * Measures the methods that run before or after each test. Their counts then return to the thread, so that all other
- * totals of a counts file still include them. Thread-safe; callers must be muted.
+ * Measures the methods that run before or after each test, and the containers that are no coroutines. Their counts then
+ * return to the thread, so that all other totals of a counts file still include them. Thread-safe; callers must be
+ * muted.
  */
 public final class SetUpCosts {
     private final CounterTotals sums;
@@ -27,8 +28,11 @@ public final class SetUpCosts {
     }
 
     /** The current thread enters the method at this slot of a class's page. */
-    public void enters(PostageThread state, int classNumber, int method, Object self) {
-        PostageExecution execution = new PostageExecution(points.point(classNumber, method, self, null), null);
+    public void enters(PostageThread state, int classNumber, int method, Object self, boolean container) {
+        PostageExecution execution = new PostageExecution(
+                container ? points.container(classNumber, method, self) : points.point(classNumber, method, self, null),
+                null);
+        execution.container = container;
         sheets.lend(state, execution);
         state.setUp = execution;
     }

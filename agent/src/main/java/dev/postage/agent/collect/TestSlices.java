@@ -151,7 +151,7 @@ final class TestSlices {
 
     /** A test or listener has ended. If it ran in a test's slice, it is no part of that. */
     static void leaveOut(PostageExecution ended, InvocationCost cost) {
-        if (ended.around instanceof PostageSlice slice && slice.test != null) {
+        if (!ended.separate && ended.around instanceof PostageSlice slice && slice.test != null) {
             slice.inOtherRows = slice.inOtherRows instanceof InvocationCost earlier ? earlier.plus(cost) : cost;
         }
     }

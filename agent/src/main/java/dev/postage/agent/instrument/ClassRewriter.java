@@ -129,7 +129,7 @@ final class ClassRewriter extends ClassVisitor {
                 return true;
             }
         }
-        return false;
+        return scan.context().isSpec();
     }
 
     private MethodVisitor byLine(CountingMethodVisitor counting, MethodPlan plan) {

@@ -6,11 +6,13 @@ import net.bytebuddy.jar.asm.Opcodes;
 /**
  * Recognises JUnit's tests that are objects rather than annotated methods: the dynamic tests of a {@code @TestFactory},
  * and JUnit 3's test cases, which a suite may generate by the thousand. JUnit is not visible to the agent's class
- * loader, so their names are read by reflection.
+ * loader, so their names are read by reflection. It also recognises the methods that have the user's code declare
+ * tests.
  */
 public final class GeneratedTests {
     private static final String DYNAMIC = "org.junit.jupiter.engine.descriptor.DynamicTestTestDescriptor";
     private static final String DYNAMIC_INTERNAL = "org/junit/jupiter/engine/descriptor/DynamicTestTestDescriptor";
+    private static final String FACTORY_INTERNAL = "org/junit/jupiter/engine/descriptor/TestFactoryTestDescriptor";
     private static final String TEST_CASE = "junit.framework.TestCase";
 
     private GeneratedTests() {}
@@ -57,6 +59,26 @@ public final class GeneratedTests {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether a framework's method runs a container: the body of a Kotest spec, or a {@code @TestFactory} together with
+     * the streams that it returns, which JUnit consumes between the tests.
+     */
+    public static boolean runsContainer(String className, String name, String descriptor) {
+        return name.equals("<init>")
+                ? descriptor.equals("(Lkotlin/jvm/functions/Function1;)V")
+                        && Libraries.LAMBDA_TESTS.isSpecStyle(className)
+                : name.equals("invokeTestMethod") && className.equals(FACTORY_INTERNAL);
+    }
+
+    /**
+     * Names the container that such a method is about to run.
+     *
+     * @throws IllegalStateException if JUnit lacks a getter
+     */
+    public static Name container(Object receiver, String method) {
+        return method.equals("<init>") ? new Name(receiver.getClass().getName(), "<body>") : dynamic(receiver);
     }
 
     /** The factory's name, then those of the containers and the test, joined as in Kotest's test paths. */

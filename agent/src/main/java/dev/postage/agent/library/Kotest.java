@@ -49,6 +49,11 @@ final class Kotest implements Library, LambdaTestEngine {
     }
 
     @Override
+    public boolean isSpecStyle(String className) {
+        return className.startsWith("io/kotest/core/spec/style/") && className.endsWith("Spec");
+    }
+
+    @Override
     public boolean isFrameworkClass(Class<?> type) {
         return type.getName().startsWith("io.kotest.");
     }

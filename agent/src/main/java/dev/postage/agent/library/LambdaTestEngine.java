@@ -19,6 +19,9 @@ public interface LambdaTestEngine {
     /** Whether constructing an instance of the class with this internal name registers a nested test. */
     boolean isNestedTest(String className);
 
+    /** Whether the class with this internal name is one that the user's test classes extend. */
+    boolean isSpecStyle(String className);
+
     /** Whether the class is the framework's rather than the user's. */
     boolean isFrameworkClass(Class<?> type);
 

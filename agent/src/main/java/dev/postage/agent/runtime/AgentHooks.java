@@ -147,9 +147,9 @@ public final class AgentHooks extends PostageHooks {
     }
 
     @Override
-    protected void setUpBegins(PostageThread state, int classNumber, int method, Object self) {
+    protected void setUpBegins(PostageThread state, int classNumber, int method, Object self, boolean container) {
         try {
-            points.setUps.enters(state, classNumber, method, self);
+            points.setUps.enters(state, classNumber, method, self, container);
         } catch (RuntimeException | Error e) {
             coverage.failed(SET_UP, "its cost could not be counted separately: " + e);
         }

@@ -228,6 +228,7 @@ public record SavedSuite(
     public SuiteCost comparable(SuiteCost suite) {
         return suite.withTests(suite.tests().stream()
                 .filter(test -> format.judgesMainCode() || !test.isSetUp())
+                .filter(test -> format.judgesContainers() || !test.isContainer())
                 .map(test -> includesScaffolding(test) ? test.withScaffolding() : test)
                 .map(test -> hasOwnThreadOnly(test) ? test.ownThread().orElse(test) : test)
                 .toList());
@@ -251,12 +252,21 @@ public record SavedSuite(
         if (test.isSetUp()) {
             // one more test only repeats it, but a parameterised class may give it other input
             return hasOtherSources(test, suite)
+                    || declaresNewTests(test, suite)
                     || (hasOtherRuns(test)
                             && suite.tests().stream().filter(test::prepares).allMatch(this::hasOtherRuns));
         }
         return format.followsTests()
                 && test.row().kind() == RowKind.TEST
                 && (hasOtherRuns(test) || hasOtherSources(test, suite) || isRepaired(test));
+    }
+
+    /** A container may compute each of its tests from a file. */
+    private boolean declaresNewTests(TestCost container, SuiteCost suite) {
+        return container.isContainer()
+                && suite.tests().stream()
+                        .filter(container::contains)
+                        .anyMatch(test -> findAsWritten(test, Phase.COLD).isEmpty());
     }
 
     /** Whether a test failed when its entry was saved, and no longer does. */

@@ -40,6 +40,7 @@ final class SuiteFileReader {
             case "baseline-version 6" -> SuiteFormat.of(6);
             case "baseline-version 7" -> SuiteFormat.of(7);
             case "baseline-version 8" -> SuiteFormat.of(8);
+            case "baseline-version 9" -> SuiteFormat.of(9);
             default -> SuiteFormat.CURRENT;
         };
         Header.read(lines, "baseline-version " + format.version());

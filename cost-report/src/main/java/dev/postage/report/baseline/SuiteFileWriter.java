@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Writes the current version of a suite's baseline, which is laid out for merging:
  *
  * <pre>
- * baseline-version 9
+ * baseline-version 10
  * columns instructions blocks bytes
  * gate default|strict
  * [inventory complete]

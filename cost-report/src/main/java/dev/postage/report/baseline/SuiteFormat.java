@@ -13,6 +13,7 @@ package dev.postage.report.baseline;
  * @param requiresCheckedRows whether a run can miss a pass because its rows were edited or failing
  * @param judgedByMethods whether growth is attributed by what the changed methods cost, and not by statistics
  * @param judgesMainCode whether entries may leave out scaffolding, and set-up methods have entries
+ * @param judgesContainers whether the containers of tests have entries
  */
 public record SuiteFormat(
         int version,
@@ -24,13 +25,24 @@ public record SuiteFormat(
         boolean waivesOutliers,
         boolean requiresCheckedRows,
         boolean judgedByMethods,
-        boolean judgesMainCode) {
-    static final SuiteFormat CURRENT = of(9);
+        boolean judgesMainCode,
+        boolean judgesContainers) {
+    static final SuiteFormat CURRENT = of(10);
 
     static SuiteFormat of(int version) {
         boolean since5 = version >= 5;
         boolean since6 = version >= 6;
         return new SuiteFormat(
-                version, since5, since5, since5, since5, since6, since6, since6, version >= 8, version >= 9);
+                version,
+                since5,
+                since5,
+                since5,
+                since5,
+                since6,
+                since6,
+                since6,
+                version >= 8,
+                version >= 9,
+                version >= 10);
     }
 }

@@ -139,7 +139,7 @@ abstract class BuiltProjectFixture extends ReadCommandFixture {
         Files.writeString(
                 folder.resolve(BASELINE),
                 text(BASELINE)
-                        .replace("version 9", "version 5")
+                        .replace("version 10", "version 5")
                         .replaceAll("(?m)^(inventory|unloaded|outside) .*| \\| data \\w+", ""));
     }
 }

@@ -95,7 +95,7 @@ abstract class ReadCommandFixture {
                         .toArray(String[]::new));
         Files.writeString(
                 folder.resolve("baselines/main.tests"),
-                text("baselines/main.tests").replace("version 9", "version 7"));
+                text("baselines/main.tests").replace("version 10", "version 7"));
     }
 
     String text(String file) throws IOException {

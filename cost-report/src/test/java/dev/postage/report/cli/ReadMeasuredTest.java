@@ -40,7 +40,7 @@ final class ReadMeasuredTest extends ReadCommandFixture {
         save(suite().test("a", new Row(900).allocating(64).runs(0, 3, 700)).test("b", calling(0, 50)));
 
         assertThat(text("baselines/main.tests"))
-                .contains("baseline-version 9")
+                .contains("baseline-version 10")
                 .containsPattern("Cart m0 .* 750 0 64 4\n");
     }
 
@@ -192,6 +192,6 @@ final class ReadMeasuredTest extends ReadCommandFixture {
                 text("baselines/main.tests").replace(" 100 0 0 1\n", " 1 0 0\n"));
         save(same);
 
-        assertThat(text("baselines/main.tests")).contains("baseline-version 9", " 100 0 0 1\n");
+        assertThat(text("baselines/main.tests")).contains("baseline-version 10", " 100 0 0 1\n");
     }
 }

@@ -127,7 +127,7 @@ final class ReadRenewalTest extends ReadCommandFixture {
         String costOfMethod = "(?m)(?<=^code .{1,80}) \\d+ 0 0$";
         assertThat(save(cart(1, 0)).replaceAll(costOfMethod, ""))
                 .isEqualTo(Files.readString(STORED.resolve("version-5.tests"))
-                        .replace("version 5", "version 9")
+                        .replace("version 5", "version 10")
                         .replaceAll(costOfMethod, ""));
     }
 

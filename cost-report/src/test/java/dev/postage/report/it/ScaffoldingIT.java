@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Counts the same main code among real mocks, set-up methods and threads. */
+/** Counts the same main code among real mocks, set-up methods, containers of tests and threads. */
 @Tag("ci")
 final class ScaffoldingIT {
     private static final String STOCK = """
@@ -31,6 +31,11 @@ final class ScaffoldingIT {
                 public static void prepare() { for (int i = 0; i < 500; i++) {} }
                 public static void start() { for (int i = 0; i < 900; i++) {} }
                 public static void route() { for (int i = 0; i < 700; i++) {} }
+                public static void inBody() { for (int i = 0; i < 600; i++) {} }
+                public static void inInit() { for (int i = 0; i < 600; i++) {} }
+                public static void inContainer() { for (int i = 0; i < 600; i++) {} }
+                public static void inLeaf() { for (int i = 0; i < 600; i++) {} }
+                public static void inFactory() { for (int i = 0; i < 600; i++) {} }
                 public static void query(java.sql.Statement sql) throws Exception { sql.execute("select 1"); }
             }
             """;
@@ -39,6 +44,7 @@ final class ScaffoldingIT {
             package app;
             import static org.mockito.Mockito.*;
             import java.util.concurrent.*;
+            import java.util.stream.Stream;
             import org.easymock.EasyMock;
             import org.junit.jupiter.api.*;
             class StockTest {
@@ -85,6 +91,16 @@ final class ScaffoldingIT {
                 static <T> T easy(Class<T> type) { T it = EasyMock.niceMock(type); EasyMock.replay(it); return it; }
                 @Test void easyMockClass() { Stock.ask(easy(Stock.class)); }
                 @Test void easyMockInterface() { Stock.askShelf(easy(Stock.Shelf.class)); }
+                @TestFactory Stream<DynamicNode> makes() {
+                    Stock.inFactory();
+                    return Stream.of("a", "b").map(name -> {
+                        Stock.inFactory();
+                        return DynamicContainer.dynamicContainer(name, Stream.of("asks").map(leaf -> {
+                            Stock.inFactory();
+                            return DynamicTest.dynamicTest(leaf, () -> Stock.ask(new Stock()));
+                        }));
+                    });
+                }
                 @Test void prints() { Stock.print(); }
                 @Test void queries() throws Exception {
                     var sql = java.sql.DriverManager.getConnection("jdbc:h2:mem:").createStatement();
@@ -104,6 +120,36 @@ final class ScaffoldingIT {
                 @Test fun mockKInterface() { Stock.askShelf(mockk(relaxed = true)) }
                 @Test fun mockKSpy() { Stock.ask(spyk(Stock())) }
             }
+            """;
+
+    private static final String KOTEST = """
+            package app
+            import io.kotest.core.spec.IsolationMode
+            import io.kotest.core.spec.style.*
+            import kotlinx.coroutines.*
+            class StoryTest : BehaviorSpec({
+                Stock.inBody()
+                Given("a stock") {
+                    Stock.inContainer()
+                    When("it moves") {
+                        withContext(Dispatchers.Default) { Stock.inContainer() }
+                        Then("it waits") { delay(1); Stock.inLeaf() }
+                        kotlin.concurrent.thread { Stock.inContainer() }.join()
+                        Then("it is there") { Stock.inLeaf() }
+                        Stock.inContainer()
+                    }
+                }
+            })
+            class StepsTest : DescribeSpec() {
+                init {
+                    Stock.inInit()
+                    describe("a shelf") { Stock.inContainer(); it("is full") {}; it("is tidy") {} }
+                }
+            }
+            class IsolatedTest : FreeSpec({
+                isolationMode = IsolationMode.InstancePerLeaf
+                "a till" - { Stock.inContainer(); "opens" { Stock.inLeaf() }; "closes" {} }
+            })
             """;
 
     private static final String GROOVY = """
@@ -141,12 +187,20 @@ final class ScaffoldingIT {
                 "org.easymock:easymock:5.4.0",
                 "io.mockk:mockk-jvm:1.14.6",
                 "org.spockframework:spock-core:2.4-groovy-4.0",
+                // or Kotest would bring an older platform than Jupiter needs
+                "org.junit.platform:junit-platform-launcher:1.14.4",
+                "org.junit.platform:junit-platform-engine:1.14.4",
+                "org.junit.platform:junit-platform-commons:1.14.4",
+                "org.junit.jupiter:junit-jupiter-api:5.14.4",
+                "io.kotest:kotest-runner-junit5-jvm:6.0.7",
                 "com.h2database:h2:2.3.232");
         shop.addToPom("</plugins>", COMPILERS);
         shop.addToPom("</properties>", "<kotlin.compiler.daemon>false</kotlin.compiler.daemon>");
+        shop.addToPom("</properties>", "<kotlin.compiler.jvmTarget>17</kotlin.compiler.jvmTarget>");
         shop.write("src/main/java/app/Stock.java", STOCK);
         shop.write("src/test/java/app/StockTest.java", JAVA);
         shop.write("src/test/java/app/MockKTest.kt", KOTLIN);
+        shop.write("src/test/java/app/Specs.kt", KOTEST);
         shop.write("src/test/groovy/app/SpockTest.groovy", GROOVY);
         shop.commit();
         shop.postage("count", "--json", "../r.json").ends(0);
@@ -155,7 +209,10 @@ final class ScaffoldingIT {
                 .get(0);
     }
 
-    /** Asking takes 3 instructions, the real answer 2, the constructor 4, and the proxy of an interface 9. */
+    /**
+     * Asking takes 3 instructions, the real answer 2, the constructor 4, the proxy of an interface 9, and the lambdas
+     * through which JUnit calls a dynamic test 11.
+     */
     @ParameterizedTest
     @CsvSource({
         "real, 9",
@@ -174,6 +231,7 @@ final class ScaffoldingIT {
         "spockClass, 3",
         "spockInterface, 12",
         "spockSpy, 5",
+        "makes -- b -- asks, 20",
         "prints, 4"
     })
     void countsOnlyWhatProductionRuns(String name, long instructions) {
@@ -197,6 +255,24 @@ final class ScaffoldingIT {
                         + line.cost().counts().instructions())
                 .contains("prepare 6 " + 6 * 2_506, "route 3 " + 3 * 3_506)
                 .noneMatch(line -> line.startsWith("start"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"inBody, 1", "inInit, 1", "inContainer, 7", "inLeaf, 3", "inFactory, 5"})
+    void countsEachCallInAContainerOrItsTestsOnce(String method, long calls) {
+        assertThat(suite.lines().orElseThrow().costliest())
+                .map(line -> line.cost().method() + " " + line.calls() + " "
+                        + line.cost().counts().instructions())
+                .contains(method + " " + calls + " " + calls * 3_006);
+    }
+
+    @Test
+    void listsNoContainerAsATest() {
+        assertThat(suite.tests())
+                .map(test -> test.method().name())
+                .filteredOn(name -> name.matches("Given.*|.*a shelf.*|a till.*|makes.*|<.*"))
+                .hasSize(8)
+                .noneMatch(name -> name.endsWith("(container)"));
     }
 
     private static TestSuite.Test test(String name) {

@@ -1,5 +1,6 @@
 package dev.postage.agent.collect.rows;
 
+import dev.postage.agent.collect.totals.CodeUse;
 import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.ProductionCounts;
@@ -44,12 +45,27 @@ public final class HandedOverCosts {
         extremes.grew(run);
     }
 
+    /** Whether any of this work was in a metered method of the main code. */
+    synchronized boolean ranMainCode() {
+        return first.details.inclusive != CodeUse.NONE || later.details.inclusive != CodeUse.NONE;
+    }
+
+    /** The cost of the first run or of the later ones on all threads, given that of the row's own thread. */
+    synchronized InvocationCost plus(InvocationCost own, boolean isFirst) {
+        return own.plus(isFirst ? first : later);
+    }
+
+    /** The extremes on all threads, given those of the row's own thread. */
+    synchronized Extremes extremes(Extremes own) {
+        return firstRun == null ? own : extremes;
+    }
+
     /** The scaffolding on all threads, given the costs and extremes of the row's own thread. */
     synchronized ProductionCounts.Scaffolding scaffolding(
             InvocationCost ownFirst, InvocationCost ownLater, Extremes own, CodeCountsBuilder code) {
         InvocationCost inFirst = ownFirst.scaffolding().plus(first.scaffolding());
         InvocationCost inLater = ownLater.scaffolding().plus(later.scaffolding());
-        Extremes all = firstRun == null ? own : extremes;
+        Extremes all = extremes(own);
         return new ProductionCounts.Scaffolding(
                 inFirst.counts(),
                 inLater.counts(),

@@ -40,6 +40,9 @@ public final class InvocationStatistics {
     /** Whether any run has also counted towards another point. */
     public volatile boolean nested;
 
+    /** Whether it declares tests, and so counts as set-up and not as a test. */
+    public volatile boolean container;
+
     /** @param width how many numbers a cost has */
     InvocationStatistics(String className, MethodName method, String sourceName, int width) {
         this.first = InvocationCost.zero(width);
@@ -139,13 +142,17 @@ public final class InvocationStatistics {
 
     /** Adds this point to the lists of the counts file, unless no run has ended. */
     public void addTo(List<PointCounts> counts, List<ServiceCounts.Row> rows, CodeCountsBuilder code) {
+        if (container) {
+            addAsSetUp(code);
+            return;
+        }
         InvocationCost ofFirst;
         InvocationCost ofLater;
         synchronized (this) {
             if (runs == 0) {
                 return;
             }
-            counts.add(counts());
+            counts.add(counts(first, later, extremes));
             rows.add(new ServiceCounts.Row(kind, nested, firstHandedOver.counts(), laterHandedOver.counts()));
             ofFirst = first;
             ofLater = later;
@@ -157,26 +164,33 @@ public final class InvocationStatistics {
         }
     }
 
-    /** Adds this set-up method to the counts file, if it has run any main code. */
+    /** Adds this set-up method or container to the counts file, if it has run any main code. */
     public synchronized void addAsSetUp(CodeCountsBuilder code) {
-        if (first.details.inclusive != CodeUse.NONE || later.details.inclusive != CodeUse.NONE) {
+        boolean onOtherThreads = handedOver.ranMainCode();
+        if (onOtherThreads || first.details.inclusive != CodeUse.NONE || later.details.inclusive != CodeUse.NONE) {
+            // the test engine starts its own threads from whichever container comes first
+            HandedOverCosts others = onOtherThreads ? handedOver : new HandedOverCosts(InvocationCost.zero(width()));
+            InvocationCost ofFirst = others.plus(first, true);
+            InvocationCost ofLater = others.plus(later, false);
             code.add(new ProductionCounts.SetUp(
-                    counts(),
-                    code.point(first.details, later.details),
-                    handedOver.scaffolding(first, later, extremes, code)));
+                    counts(ofFirst, ofLater, others.extremes(extremes)),
+                    code.point(ofFirst.details, ofLater.details),
+                    others.scaffolding(first, later, extremes, code)));
         }
     }
 
-    private PointCounts counts() {
+    private PointCounts counts(InvocationCost ofFirst, InvocationCost ofLater, Extremes range) {
+        // a counts file has no source names for set-up
+        String name = container ? sourceName.concat(ProductionCounts.CONTAINER) : method.name();
         return new PointCounts(
                 className,
-                method,
+                new MethodName(method.className(), name, method.descriptor()),
                 runs,
                 thrown,
-                first.counts(),
-                later.counts(),
-                extremes.lowest(true),
-                extremes.highest(true),
+                ofFirst.counts(),
+                ofLater.counts(),
+                range.lowest(true),
+                range.highest(true),
                 sourceName);
     }
 }

@@ -141,6 +141,14 @@ public final class PointRegistry {
         return test.isEmpty() ? null : generated(test.get(), body);
     }
 
+    /** The container of tests that a framework's method is about to run for its receiver. */
+    public InvocationStatistics container(int classNumber, int method, Object self) {
+        MethodName runner = name(new Place(classNumber, method, ""));
+        InvocationStatistics point = generated(GeneratedTests.container(self, runner.name()), runner);
+        point.container = true;
+        return point;
+    }
+
     private synchronized InvocationStatistics generated(GeneratedTests.Name test, MethodName body) {
         String key = test.className() + "#generated " + test.name();
         if (!points.containsKey(key)) {

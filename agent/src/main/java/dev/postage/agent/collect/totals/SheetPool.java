@@ -23,7 +23,7 @@ public final class SheetPool {
             PostageBuffers.lend(part);
         }
         if (PostageMethodCosts.on) {
-            PostageMethodMeter outer = state.currentInvocation == null ? null : state.methodMeter;
+            PostageMethodMeter outer = state.currentInvocation == null || execution.separate ? null : state.methodMeter;
             MethodMeters.attach(sheet, outer, execution instanceof PostageSlice);
         }
         execution.outerSheet = state.sheet;

@@ -165,6 +165,11 @@ public final class ClassContext {
         return findsTests() && GeneratedTests.mayRun(className, superName, access, name, descriptor);
     }
 
+    /** Whether the class directly extends a framework's style of lambda tests, which its constructor may declare. */
+    public boolean isSpec() {
+        return superName != null && Libraries.LAMBDA_TESTS.isSpecStyle(superName);
+    }
+
     /** The calls that track requests in a method; empty for most. */
     Optional<RequestCalls> requestCalls(MethodPlan method, boolean isPoint) {
         return hooks.length == 0 ? Optional.empty() : RequestCalls.of(method, isPoint, deliveries.hooks(), hooks);

@@ -2,6 +2,7 @@ package dev.postage.agent.instrument.plan;
 
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.instrument.classfile.InstrumentationException;
+import dev.postage.agent.library.GeneratedTests;
 import dev.postage.agent.library.Libraries;
 import dev.postage.agent.sites.OneTimeMethods;
 import java.util.Optional;
@@ -18,6 +19,7 @@ public final class MethodCallbacks {
     private final boolean delivery;
     private final boolean test;
     private final boolean generatedTest;
+    private final boolean container;
     private final boolean oneTime;
     private final boolean looksUpMethod;
     private final boolean inside;
@@ -49,6 +51,10 @@ public final class MethodCallbacks {
         this.delivery = context.delivers(access, name, descriptor, plan.facts());
         this.test = !delivery && context.tests(access, name, descriptor, plan.facts());
         this.generatedTest = !delivery && !test && context.mayRunGeneratedTest(access, name, descriptor);
+        this.container = context.findsTests()
+                && context.buffered()
+                && GeneratedTests.runsContainer(context.className(), name, descriptor);
+        this.setUp = container;
         // a call tree needs no callback, because its paths show what ran below such a method
         this.oneTime = context.findsTests()
                 && !context.byPath()
@@ -124,7 +130,7 @@ public final class MethodCallbacks {
         if (looksUpMethod) {
             CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "lookUpBegins", "()V");
         }
-        if (meter.isPresent() && !beginsAfterSuperCall()) {
+        if (!beginsAfterSuperCall()) {
             meterBegins(mv);
         }
     }
@@ -136,9 +142,11 @@ public final class MethodCallbacks {
 
     private void meterBegins(MethodVisitor mv) {
         if (setUp) {
-            InvocationCalls.setUpBegins(mv, plan.slot());
+            InvocationCalls.setUpBegins(mv, plan.slot(), container);
         }
-        meter.orElseThrow().begins(mv);
+        if (meter.isPresent()) {
+            meter.get().begins(mv);
+        }
     }
 
     /** Has the method totalled with its callees. To be called before any code is emitted. */
@@ -146,7 +154,7 @@ public final class MethodCallbacks {
         meter = type.rowOf(plan);
         mainCode = meter.isPresent() && type.isMainCode();
         leaf = mainCode && meter.get().isLeaf();
-        setUp = meter.isPresent() && !isPoint() && type.isSetUp(plan, declaresTests);
+        setUp |= meter.isPresent() && !isPoint() && type.isSetUp(plan, declaresTests);
     }
 
     /** Whether the method gives its instructions to {@link #returns}, instead of adding them itself. */

@@ -2,6 +2,7 @@ package dev.postage.report.cost.suite;
 
 import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.ProductionCounts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
@@ -65,8 +66,25 @@ public record TestCost(
         return row.kind() == RowKind.SET_UP;
     }
 
-    /** Whether it is a set-up method that runs around this test, which may be in a nested class. */
+    /** Whether it is a set-up that declares tests, such as a {@code @TestFactory} or Kotest's {@code When}. */
+    public boolean isContainer() {
+        return isSetUp() && method.name().endsWith(ProductionCounts.CONTAINER);
+    }
+
+    /** Whether it is a container whose name begins that of this test. */
+    public boolean contains(TestCost test) {
+        return isContainer()
+                && test.row.kind() == RowKind.TEST
+                && test.method.className().equals(method.className())
+                && test.method.name().startsWith(method.name().replace(ProductionCounts.CONTAINER, " -- "));
+    }
+
+    /** Whether it is a set-up that runs around this test, which may be in a nested class. */
     public boolean prepares(TestCost test) {
+        // a spec's <body> and <init> prepare its whole class
+        if (isContainer() && !method.name().startsWith("<")) {
+            return contains(test);
+        }
         String name = test.method.className();
         return isSetUp()
                 && test.row.kind() == RowKind.TEST

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -34,6 +35,9 @@ import java.util.stream.Stream;
  */
 record ProductionReader(
         RawCounts counts, CountsDecoder decoder, BiFunction<PointCounts, CodeCounts.Point, TestDetails> names) {
+    /** The method of a suspend lambda, which is what a Kotest test is. */
+    private static final String KOTEST_BODY = "invokeSuspend";
+
     /** Takes the scaffolding off the rows of the file's points, and adds the set-up methods. */
     Stream<TestCost> read(List<TestCost> rows, ProductionCounts production) {
         Stream<TestCost> tests = IntStream.range(0, rows.size())
@@ -45,10 +49,22 @@ record ProductionReader(
                                 production.points().get(point)));
         Function<TestCost, String> topClass = row -> row.method().className().split("\\$", 2)[0];
         Map<String, List<TestCost>> byClass = rows.stream().collect(Collectors.groupingBy(topClass));
+        Set<String> specs = counts.points().stream()
+                .filter(point -> point.method().name().equals(KOTEST_BODY))
+                .map(PointCounts::className)
+                .collect(Collectors.toSet());
         Stream<TestCost> setUps = production.setUps().stream()
                 .filter(setUp -> setUp.details().problem().isEmpty())
-                .map(setUp -> without(row(setUp), setUp.counts(), setUp.scaffolding()))
-                .filter(setUp -> !isSharedByTests(setUp, byClass.getOrDefault(topClass.apply(setUp), List.of())));
+                .flatMap(setUp -> {
+                    TestCost row = row(setUp, "");
+                    if (!isSharedByTests(row, byClass.getOrDefault(topClass.apply(row), List.of()))) {
+                        return Stream.of(row);
+                    }
+                    // a spec's constructor declares its tests
+                    return specs.contains(setUp.counts().className())
+                            ? Stream.of(row(setUp, ProductionCounts.CONTAINER))
+                            : Stream.empty();
+                });
         return Stream.concat(tests, setUps);
     }
 
@@ -62,12 +78,13 @@ record ProductionReader(
                 && (runs == 0 || (runs > 1 && setUp.later().isEmpty()));
     }
 
-    private TestCost row(ProductionCounts.SetUp setUp) {
+    private TestCost row(ProductionCounts.SetUp setUp, String suffix) {
         PointCounts point = setUp.counts();
         String declaring = point.method().className();
         boolean ofSuperclass = point.sourceName().equals("<init>") && !declaring.equals(point.className());
-        String name = point.sourceName() + (ofSuperclass ? " of " + SourceNames.withoutPackage(declaring) : "");
-        return new TestCost(
+        String name =
+                point.sourceName() + (ofSuperclass ? " of " + SourceNames.withoutPackage(declaring) : "") + suffix;
+        TestCost whole = new TestCost(
                 MethodKey.normalised(point.className(), name, point.method().descriptor()),
                 name,
                 0,
@@ -75,6 +92,7 @@ record ProductionReader(
                 RowReader.later(point, decoder),
                 Optional.of(names.apply(point, setUp.details())),
                 RowDetails.SET_UP);
+        return without(whole, point, setUp.scaffolding());
     }
 
     private TestCost without(TestCost row, PointCounts point, ProductionCounts.Scaffolding work) {

@@ -96,7 +96,7 @@ final class UncheckedRowsTest {
         SuiteGate gate =
                 new SuiteGate(Files.createTempDirectory(folder, "project"), List.of(), MAIN, MAIN, Optional.empty());
         Path file = gate.save(suite("", base)).orElseThrow();
-        Files.writeString(file, Files.readString(file).replace("version 9", "version " + version));
+        Files.writeString(file, Files.readString(file).replace("version 10", "version " + version));
         return gate.judge(suite("m0+", now));
     }
 

@@ -108,7 +108,7 @@ final class RemainderTest {
         String saved = Comparisons.save(folder, new Workload(USUAL), Optional.empty());
         Files.writeString(
                 folder.resolve("baselines/main.tests"),
-                saved.replace("version 9", "version 5").replaceFirst("outside .*\n", ""));
+                saved.replace("version 10", "version 5").replaceFirst("outside .*\n", ""));
 
         assertThat(Comparisons.text(Comparisons.check(folder, with(Place.REMAINDER, 75), EDITED)))
                 .contains(

@@ -1,0 +1,93 @@
+package dev.postage.report.compare.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.measure.suite.SuiteGate;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each scripted set-up stands for the container {@code Spec.given}, and the tests are all in that spec. */
+final class ContainerRowsTest {
+    private static final Optional<String> MAIN = Optional.of("main");
+    private static final String BASE = "a=10 set-up:a=1k set-up:m0=50";
+    private static final String GROWN = "a=10 set-up:a=9k set-up:m0=8050";
+
+    /** The path of the scripted test in each class. */
+    private static final Map<String, String> PATHS = Map.of("A", "given -- a", "B", "given -- b", "C", "other -- c");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void growthInAContainerFails() throws Exception {
+        assertThat(exitCode(check(BASE, GROWN, 10))).isEqualTo(3);
+    }
+
+    @Test
+    void aContainerThatHasNotGrownIsNotReportedAsATest() throws Exception {
+        assertThat(check(BASE, BASE, 10).reported())
+                .map(row -> row.cost().method().name())
+                .containsExactly("given -- a");
+    }
+
+    @Test
+    void onlyItsOwnTestsCanOutweighAContainer() throws Exception {
+        assertThat(exitCode(check(BASE + "; b=900k", GROWN + "; b=900k", 10))).isZero();
+        assertThat(exitCode(check(BASE + "; c=900k", GROWN + "; c=900k", 10))).isEqualTo(3);
+    }
+
+    @Test
+    void aContainerHasOtherDataIfItDeclaresANewTest() throws Exception {
+        assertThat(exitCode(check(BASE, GROWN + "; b=10", 10))).isZero();
+        assertThat(exitCode(check(BASE, GROWN + "; c=10", 10))).isEqualTo(3);
+    }
+
+    @Test
+    void anOlderBaselineIgnoresContainers() throws Exception {
+        JudgedSuite judged = check("a=10", GROWN, 9);
+
+        assertThat(judged.tests()).map(row -> row.cost().method().name()).containsExactly("given -- a");
+        assertThat(exitCode(judged)).isZero();
+    }
+
+    /** Checks a change to {@code m0} against a baseline of that version of the format. */
+    private JudgedSuite check(String base, String now, int version) throws Exception {
+        SuiteGate gate =
+                new SuiteGate(Files.createTempDirectory(folder, "project"), List.of(), MAIN, MAIN, Optional.empty());
+        Path file = gate.save(suite("", base)).orElseThrow();
+        Files.writeString(file, Files.readString(file).replace("version 10", "version " + version));
+        return gate.judge(suite("m0+", now));
+    }
+
+    private SuiteCost suite(String change, String tests) throws Exception {
+        SuiteCost suite = new ScriptedBuilds(folder, Map.of("change", change, "now", tests))
+                .counter(ScriptedBuilds.NOW)
+                .count()
+                .suites()
+                .get("");
+        return suite.withTests(
+                suite.tests().stream().map(ContainerRowsTest::inSpec).toList());
+    }
+
+    private static TestCost inSpec(TestCost row) {
+        String name =
+                row.isSetUp() ? "given (container)" : PATHS.get(row.method().className());
+        MethodKey key = new MethodKey("Spec", name, "()V");
+        return row.namedLike(new TestCost(key, name, 0, row.first(), row.later(), row.details(), row.row()));
+    }
+
+    private static int exitCode(JudgedSuite judged) {
+        return new Account(ReportDocument.of(judged, false)).settled(false).exitCode();
+    }
+}
