@@ -80,7 +80,8 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         if (lines.costliest().isEmpty()) {
             throw new LaunchException(counted.failure()
                     .orElse("the tests ran no lines of the main code that Postage can count."
-                            + " Check that it is compiled with line numbers,"
+                            + " Shared set-up, such as @BeforeAll, is left out. If the tests run more than that,"
+                            + " check that the code is compiled with line numbers,"
                             + " and that the tests do not run with -Xint"));
         }
         JudgedSuite judged = new SuiteJudge(Optional.empty(), List.of()).judge(counted.suite());

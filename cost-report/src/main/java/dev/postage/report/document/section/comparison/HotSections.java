@@ -79,7 +79,8 @@ public final class HotSections {
                         Tone.WARNING,
                         methods.stream()
                                 .filter(method -> method.costs().isEmpty())
-                                .map(method -> "No test calls the hot method " + method.name() + ".")
+                                .map(method -> "No test calls the hot method " + method.name()
+                                        + ". Calls in shared set-up, such as @BeforeAll, are not counted.")
                                 .toList())
                 .toUntitledSection(title, Prominence.LEAD);
     }
