@@ -5,7 +5,6 @@ import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.methods.MethodCost;
-import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
@@ -17,7 +16,6 @@ import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.accept.Excess;
 import dev.postage.report.verdict.hot.JudgedSample;
 import java.math.BigDecimal;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -169,11 +167,6 @@ public record HotMethod(
 
     private static <T> List<T> both(List<T> some, List<T> more) {
         return Stream.concat(some.stream(), more.stream()).toList();
-    }
-
-    /** As in {@link HotCosts#measured}. */
-    public static HotMethod measured(MethodKey method, Collection<SuiteCost> suites) {
-        return HotCosts.measured(method, suites);
     }
 
     /** Those of a report; none unless it compares two commits. */

@@ -8,6 +8,7 @@ import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.code.marks.HotMethodFinder;
 import dev.postage.report.cost.code.marks.Mark;
 import dev.postage.report.cost.code.marks.Marks;
+import dev.postage.report.document.HotCosts;
 import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SuiteLineCosts;
@@ -111,7 +112,7 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
             }
         }
         return finder.paths().stream()
-                .map(path -> HotMethod.measured(path.method(), List.of(counted.suite())))
+                .map(path -> HotCosts.measured(path.method(), List.of(counted.suite())))
                 .toList();
     }
 
