@@ -204,6 +204,31 @@ final class UpgradeIT {
                         .ends(4)
                         .out())
                 .contains("Work continues");
+        // with these sizes, a history starts with a single JVM
+        assertThat(run(command.replace("4,8", "1,10,20")
+                                .replace("RELEASES", "--history 2.1")
+                                .split(" "))
+                        .ends(4)
+                        .out())
+                .contains("Work continues");
+    }
+
+    @Test
+    void aHistoryPassesACostlyShutdownThatDoesNotGrowWithTheMessages() throws Exception {
+        Files.writeString(folder.resolve("Closer.java"), """
+                public class Closer {
+                    static Object kept;
+                    static void handle() { kept = new int[1]; }
+                    public static void main(String[] n) {
+                        for (int i = Integer.parseInt(n[0]); i > 0; i--) handle();
+                        for (int i = 0; i < 10_000; i++) kept = new int[1];
+                    }
+                }
+                """);
+        String command = "upgrade --history --at 1,10,20 --delivery Closer#handle --sources Closer.java"
+                + " org.yaml:snakeyaml 2.1 -- Closer {n}";
+
+        assertThat(run(command.split(" ")).ends(0).out()).contains("one JVM");
     }
 
     @Test

@@ -13,7 +13,11 @@ import dev.postage.report.measure.RunSeries;
 import dev.postage.report.measure.timing.SecondOpinion;
 import dev.postage.report.measure.timing.Subject;
 import dev.postage.report.measure.timing.TimedProgram;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.runs.RunSet;
+import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.ScenarioResult;
+import dev.postage.report.verdict.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -44,11 +48,33 @@ public record SideMeter(Engines engines, RunSeries series, MessageCount messages
      */
     public ScenarioResult measure(ScenarioPlan plan, ByteArrayOutputStream printed)
             throws LaunchException, InterruptedException {
+        ScenarioResult result = measure(plan, series, printed);
+        if (result instanceof Judged judged && mayHideLaterWork(judged.cost().runs())) {
+            ScenarioResult check =
+                    measure(plan, new RunSeries(series.deliveries(), false, 1), new ByteArrayOutputStream());
+            // it lacks retained memory, so it only replaces the result if it has found a problem
+            return check instanceof Judged other && !(other.verdict() instanceof Verdict.NotComparable)
+                    ? result
+                    : check;
+        }
+        return result;
+    }
+
+    private ScenarioResult measure(ScenarioPlan plan, RunSeries runs, ByteArrayOutputStream printed)
+            throws LaunchException, InterruptedException {
         try (Engine engine = engines.engine(new PrintStream(printed, true, StandardCharsets.UTF_8))) {
-            return engines.report(engine, Request.unjudged(plan, series), messages, printed::reset)
+            return engines.report(engine, Request.unjudged(plan, runs), messages, printed::reset)
                     .results()
                     .get(0);
         }
+    }
+
+    /** Only a smaller run with an end of its own can tell deferred work for the messages from a costly shutdown. */
+    private static boolean mayHideLaterWork(RunSet runs) {
+        long negligible = runs.steady().total().instructions() / NoiseThresholds.SHUTDOWN_WORK_DIVISOR;
+        return runs.oneJvm()
+                && runs.upper().middle().stream()
+                        .anyMatch(middle -> middle.after().instructions() > negligible);
     }
 
     /** Work that needs an engine. */
