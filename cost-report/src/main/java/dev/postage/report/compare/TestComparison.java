@@ -1,6 +1,7 @@
 package dev.postage.report.compare;
 
 import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.Builds;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
@@ -16,6 +17,7 @@ import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.HotPaths;
 import dev.postage.report.compare.suites.MovedTests;
+import dev.postage.report.compare.suites.RunawayWatch;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
@@ -127,6 +129,7 @@ record TestComparison(
         SavedSuites before = options.shard().isPresent() ? moved.followed().withModulesOf(suites) : moved.followed();
         MethodComparison methods = new MethodComparison(before.code().editsIn(suites.classes()));
         suites.suites().values().forEach(suite -> methods.addWatched(suite.watched()));
+        RunawayWatch watch = new RunawayWatch(checkout, before, suites);
         new SuiteComparison(
                         base.name(),
                         before,
@@ -140,8 +143,9 @@ record TestComparison(
                         options.limits(),
                         options.strict(),
                         options.shard().isPresent())
-                .addTo(findings, counter(base), counter(now))
+                .addTo(findings, counter(base, watch), counter(now, watch))
                 .forEach(methods::add);
+        findings.runawayTests().addAll(watch.found());
         compareQueries(suites, before, methods.edits(), findings);
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)
@@ -206,12 +210,12 @@ record TestComparison(
     }
 
     private CountedSuites count(Commit commit) throws LaunchException, IOException, InterruptedException {
-        return counter(commit).count(options.shard().isPresent());
+        return counter(commit, checkout).count(options.shard().isPresent());
     }
 
-    private SuiteCounter counter(Commit commit) throws LaunchException {
+    private SuiteCounter counter(Commit commit, Builds builds) throws LaunchException {
         return new SuiteCounter(
-                checkout,
+                builds,
                 commit,
                 new SuiteAgent(AgentJar.loadable(), cache.classFolder(folder), List.of("methods=" + changedFiles())));
     }

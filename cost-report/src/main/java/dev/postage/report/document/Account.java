@@ -82,7 +82,7 @@ public record Account(ReportDocument report) {
         return map(own -> own.lacking(own.uncheckedModules(), Optional.of(tests)));
     }
 
-    private ReportDocument map(UnaryOperator<Checked> change) {
+    ReportDocument map(UnaryOperator<Checked> change) {
         return report.with(
                 report.exitCode(),
                 report.suites().stream()

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param uncheckedModules the modules of that comparison whose tests were not all counted on both sides
  * @param missingTests the tests of this suite that were not
  * @param gapRules the names of the rules that keep it from passing although it breaks no limit
+ * @param runawayTests those of the whole comparison
  */
 public record Checked(
         boolean conclusive,
@@ -47,7 +48,8 @@ public record Checked(
         @OmittedIfEmpty List<Acceptance> acceptances,
         @OmittedIfEmpty List<String> uncheckedModules,
         Optional<MissingTests> missingTests,
-        @OmittedIfEmpty List<String> gapRules) {
+        @OmittedIfEmpty List<String> gapRules,
+        @OmittedIfEmpty List<RunawayTest> runawayTests) {
     /** The default for JSON without an account. */
     static final Checked UNKNOWN = new Checked(
             true,
@@ -60,6 +62,7 @@ public record Checked(
             List.of(),
             List.of(),
             Optional.empty(),
+            List.of(),
             List.of());
 
     /** A row that was not checked. */
@@ -112,7 +115,8 @@ public record Checked(
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                gaps);
+                gaps,
+                List.of());
     }
 
     private static Method method(CodeChange change, Set<MethodKey> ran, Set<MethodKey> measured) {
@@ -133,7 +137,8 @@ public record Checked(
                 acceptances,
                 uncheckedModules,
                 missingTests,
-                Stream.concat(gapRules.stream(), rules.stream()).distinct().toList());
+                Stream.concat(gapRules.stream(), rules.stream()).distinct().toList(),
+                runawayTests);
     }
 
     Checked with(List<LargeGrowth> growth, List<Acceptance> causes) {
@@ -148,7 +153,8 @@ public record Checked(
                 causes,
                 uncheckedModules,
                 missingTests,
-                gapRules);
+                gapRules,
+                runawayTests);
     }
 
     Checked lacking(List<String> modules, Optional<MissingTests> tests) {
@@ -163,7 +169,24 @@ public record Checked(
                 acceptances,
                 modules,
                 tests,
-                gapRules);
+                gapRules,
+                runawayTests);
+    }
+
+    Checked withRunawayTests(List<RunawayTest> tests) {
+        return new Checked(
+                conclusive,
+                notChecked,
+                absent,
+                changedMethods,
+                outside,
+                required,
+                incomplete,
+                acceptances,
+                uncheckedModules,
+                missingTests,
+                gapRules,
+                tests);
     }
 
     /** Moves the changed methods that are kept. A lambda keeps its line, which tells it from the others. */
@@ -194,6 +217,7 @@ public record Checked(
                 acceptances,
                 uncheckedModules,
                 missingTests,
-                gapRules);
+                gapRules,
+                runawayTests);
     }
 }

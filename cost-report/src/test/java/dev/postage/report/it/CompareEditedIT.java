@@ -6,13 +6,18 @@ import dev.postage.report.compare.tools.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code postage compare} runs the base's version of an edited test on the new code. */
 @Tag("ci")
 final class CompareEditedIT {
+    private static final String BOTH = "\\[\\[(?!\\[)(.*?)\\|(.*?)]]";
+
     /** In these sources, {@code [[before|after]]} has the text of both commits. */
     private static final String TILL = """
     public class Till {
@@ -52,6 +57,47 @@ final class CompareEditedIT {
         compareEditedTests(/* maven= */ false, folder);
     }
 
+    @ParameterizedTest(name = "with Maven: {0}")
+    @ValueSource(booleans = {true, false})
+    void namesTheOldTestsThatOverflowOrNeverEnd(boolean maven, @TempDir Path folder) throws Exception {
+        String till = """
+        public class Till {
+            static void add() { [[|add();]] }
+            static void close() throws Exception { [[|Thread.currentThread().join();]] }
+            static int open() { return [[1|2]]; }
+        }
+        """;
+        String tests = """
+        public class TillTest {
+            @org.junit.Test public void adds() { [[Till.add();|]] }
+            @org.junit.Test public void closes() throws Exception { [[Till.close();|]] }
+            @org.junit.Test public void opens() { Till.open(); [[|Till.open();]] }
+            @org.junit.Test public void exists() { new Till(); }
+        }
+        """;
+        ShopProject shop = new ShopProject(folder);
+        shop.build(maven, "");
+        for (String side : List.of("$1", "$2")) {
+            shop.write("src/main/java/Till.java", till.replaceAll(BOTH, side));
+            shop.write("src/test/java/TillTest.java", tests.replaceAll(BOTH, side));
+            if (side.equals("$1")) {
+                shop.commit();
+            }
+        }
+
+        String out = shop.compare(folder.resolve("cache").toString(), ".")
+                .ends(0)
+                .out()
+                .replaceAll("\\s+", " ");
+
+        assertThat(out)
+                .startsWith("An old test now")
+                .contains(
+                        "TillTest.closes never ends on the new code",
+                        "TillTest.adds overflows the stack on the new code: Till.add keeps calling itself",
+                        "3 changed methods: 1 checked");
+    }
+
     private static void compareEditedTests(boolean maven, Path folder) throws Exception {
         ShopProject shop = new ShopProject(folder);
         Path marks = Files.createDirectory(folder.resolve("marks"));
@@ -78,9 +124,8 @@ final class CompareEditedIT {
     }
 
     private static void write(ShopProject shop, String side, Path marks, int items) throws IOException {
-        String both = "\\[\\[(?!\\[)(.*?)\\|(.*?)]]";
-        shop.write("src/main/java/Till.java", TILL.replaceAll(both, side));
-        shop.write("src/test/java/TillTest.java", TESTS.formatted(marks).replaceAll(both, side));
+        shop.write("src/main/java/Till.java", TILL.replaceAll(BOTH, side));
+        shop.write("src/test/java/TillTest.java", TESTS.formatted(marks).replaceAll(BOTH, side));
         shop.write("src/test/resources/items.txt", "x".repeat(items));
     }
 }

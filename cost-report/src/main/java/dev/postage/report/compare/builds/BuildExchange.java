@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  *   <li>{@code jdk}, {@code uncompiled} and the keys of {@code BuildLayout}: further folders of that module
  *   <li>{@code unreached}, {@code counts}, {@code broken}, {@code crashed}: the {@link BuildResult}
  *   <li>{@code reports}, a folder of Surefire's reports, or {@code outcome}, with a test's class, name, status and message
+ *   <li>{@code stopped}: the frames of one of the {@link HungJvms}, which Postage appends itself
  *   <li>{@code outside}: an output folder that is not in the checkout, for which the build has stopped
  *   <li>{@code testing}, {@code tested}: a run of tests begins or ends, with the milliseconds since the epoch
  *   <li>{@code running}: the plugin, task or test class that has just begun

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reports what a running build is doing. It reads the facts and Surefire's reports rather than the build's
- * output, which the user's options can silence.
+ * output, which the user's options can silence. It also ends {@link HungJvms}.
  */
 final class BuildWatcher implements AutoCloseable {
     private static final long PERIOD_MS = 500;
@@ -27,6 +28,7 @@ final class BuildWatcher implements AutoCloseable {
     private static final int LISTED_PER_POLL = 200;
     private static final Pattern TEST_CASE = Pattern.compile("<testcase ");
 
+    private final BuildExchange exchange;
     private final Path facts;
     private final Steps steps;
     private final String testingStep;
@@ -38,6 +40,7 @@ final class BuildWatcher implements AutoCloseable {
     private long position;
     private long done;
     private String running = "";
+    private Optional<Path> tested = Optional.empty();
     private boolean testing;
     private boolean closed;
 
@@ -45,6 +48,7 @@ final class BuildWatcher implements AutoCloseable {
 
     /** @param testingStep the step that begins with the first tests */
     BuildWatcher(BuildExchange exchange, Steps steps, String testingStep) {
+        this.exchange = exchange;
         this.facts = exchange.factsFile();
         this.steps = steps;
         this.testingStep = testingStep;
@@ -63,6 +67,12 @@ final class BuildWatcher implements AutoCloseable {
                 reportFolders.forEach(this::findReports);
             }
             readReports();
+            if (tested.isPresent() && !closed) {
+                HungJvms.stop(exchange, tested.get());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return;
         } catch (IOException e) {
             // the build is moving its files, so the next poll catches up
             return;
@@ -92,7 +102,9 @@ final class BuildWatcher implements AutoCloseable {
 
     private void add(Fact fact) {
         testing |= fact.key().equals("testing") || fact.key().equals("reports");
-        if (fact.key().equals("reports")) {
+        if (fact.key().equals("testing")) {
+            tested = Optional.of(fact.module());
+        } else if (fact.key().equals("reports")) {
             reportFolders.add(new File(fact.value()));
         } else if (fact.key().equals("running")) {
             running = "in " + fact.value();

@@ -62,14 +62,14 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
 
     @Override
     public List<Outcome> outcomes(Facts facts, Predicate<Path> finished) {
-        return facts.withKey("outcome")
+        Stream<Outcome> reported = facts.withKey("outcome")
                 .map(row -> new Outcome(
                         row.module(),
                         row.value(),
                         row.values().get(1),
                         Status.valueOf(row.values().get(2)),
-                        row.values().get(3)))
-                .toList();
+                        String.join("\n", row.values().subList(3, row.values().size()))));
+        return Stream.concat(reported, HungJvms.outcomes(facts).stream()).toList();
     }
 
     @Override

@@ -147,7 +147,7 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
 
     @Override
     public List<Outcome> outcomes(Facts facts, Predicate<Path> finished) throws IOException {
-        List<Outcome> outcomes = new ArrayList<>();
+        List<Outcome> outcomes = new ArrayList<>(HungJvms.outcomes(facts));
         for (Fact reports : facts.withKey("reports").toList()) {
             outcomes.addAll(
                     SurefireReports.take(reports.module(), Path.of(reports.value()), finished.test(reports.module())));

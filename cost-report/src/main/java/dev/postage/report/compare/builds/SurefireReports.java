@@ -56,6 +56,10 @@ final class SurefireReports {
                 .flatMap(cause -> Stream.of(cause.getAttribute("type"), cause.getAttribute("message")))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(": "));
+        String trace = failure.map(Element::getTextContent).orElse("");
+        if (trace.contains("java.lang.StackOverflowError") || trace.contains("java.lang.OutOfMemoryError")) {
+            message += "\n" + trace;
+        }
         return new Outcome(module, test.getAttribute("classname"), test.getAttribute("name"), status, message);
     }
 }

@@ -4,6 +4,7 @@ import dev.postage.report.document.Account;
 import dev.postage.report.document.Finding;
 import dev.postage.report.document.MeasuredPlaces;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.RunawayTest;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.Failed;
@@ -37,6 +38,7 @@ public final class Findings {
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
     private final List<Finding> inCode = new ArrayList<>();
+    private final List<RunawayTest> runawayTests = new ArrayList<>();
     private int announced;
     private Upgrade differences = new Upgrade(List.of(), List.of());
     private UnaryOperator<ReportDocument> settlement = UnaryOperator.identity();
@@ -112,6 +114,11 @@ public final class Findings {
         inCode.addAll(found);
     }
 
+    /** The tests of the base that overflow or never end on the new code, to which callers add. */
+    public List<RunawayTest> runawayTests() {
+        return runawayTests;
+    }
+
     /** Adds the names of benchmarks that the budget did not pay for. */
     public void addOverBudget(List<String> benchmarks) {
         overBudget.addAll(benchmarks);
@@ -179,8 +186,10 @@ public final class Findings {
                 .distinct()
                 .toList();
         Upgrade sides = new Upgrade(differences.jars(), all, differences.changedMethods(), overBudget, background);
-        return settlement.apply(MeasuredPlaces.applyTo(
-                new Account(merged()).lacking(List.copyOf(uncheckedModules)).of(Finding.addAll(sides, inCode))));
+        return settlement.apply(
+                MeasuredPlaces.applyTo(new Account(RunawayTest.addTo(merged(), List.copyOf(runawayTests)))
+                        .lacking(List.copyOf(uncheckedModules))
+                        .of(Finding.addAll(sides, inCode))));
     }
 
     private static ReportDocument of(List<ScenarioResult> results) {

@@ -5,6 +5,7 @@ import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Finding;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.RunawayTest;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
@@ -75,7 +76,8 @@ public final class ReportSections {
             Verbosity verbosity,
             boolean withRest) {
         ReportDocument report = new Account(labelled).withoutLoneLabel();
-        List<Section> sections = new ArrayList<>(List.of(GrowthSections.notices(report, failures(report) == 0)));
+        List<Section> sections = new ArrayList<>(
+                List.of(RunawaySection.of(report), GrowthSections.notices(report, failures(report) == 0)));
         FindingView.of(report).forEach(view -> sections.addAll(view.sections()));
         sections.addAll(notices(report, verbosity));
         sections.addAll(lines);
@@ -190,6 +192,7 @@ public final class ReportSections {
         return (comparesCommits(report) || !ChangedMethod.in(report).isEmpty())
                 && report.exitCode() == 0
                 && !hasNotices(report)
+                && RunawayTest.in(report).isEmpty()
                 && Finding.in(report).stream().noneMatch(Finding::needsAttention)
                 && account.acceptances().isEmpty()
                 && account.largeGrowth().findAny().isEmpty()

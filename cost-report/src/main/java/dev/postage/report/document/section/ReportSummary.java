@@ -28,6 +28,10 @@ final class ReportSummary {
     private ReportSummary() {}
 
     static String headline(ReportDocument report) {
+        return RunawaySection.headline(report).orElseGet(() -> ofOutcome(report));
+    }
+
+    private static String ofOutcome(ReportDocument report) {
         if (hasNoLimits(report)) {
             return "What your code costs";
         }
@@ -70,6 +74,7 @@ final class ReportSummary {
         return switch (report.outcome()) {
             case WITHIN_LIMITS ->
                 anyUnchecked(report)
+                                || RunawaySection.headline(report).isPresent()
                                 || accepted(report) > 0
                                 || ofFindings(report, false).isPresent()
                                 || new Account(report).largeGrowth().findAny().isPresent()
@@ -110,6 +115,7 @@ final class ReportSummary {
     /** For example {@code 43 tests: 41 pass, 2 fail; 6 changed methods: 5 checked, 1 new}. */
     static String verdictCounts(ReportDocument report) {
         List<String> parts = new ArrayList<>();
+        RunawaySection.count(report).ifPresent(parts::add);
         boolean inShard = ShardResult.in(report).isPresent();
         // beside ordinary tests, a failure may be that of a test or a module
         boolean withTests = inShard

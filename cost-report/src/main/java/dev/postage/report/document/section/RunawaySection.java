@@ -1,0 +1,45 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.RunawayTest;
+import dev.postage.report.document.layout.Content;
+import dev.postage.report.document.layout.Prominence;
+import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.PlainText;
+import java.util.List;
+import java.util.Optional;
+
+/** Opens a report with its {@link RunawayTest}s, since no cost is larger than one without an end. */
+final class RunawaySection {
+    private RunawaySection() {}
+
+    static Section of(ReportDocument report) {
+        List<String> lines =
+                RunawayTest.in(report).stream().map(RunawaySection::sentence).toList();
+        return new Content()
+                .items(Tone.BAD, lines)
+                .toSection(headline(report).orElse(""), Tone.BAD, Prominence.OPENING);
+    }
+
+    private static String sentence(RunawayTest test) {
+        return "The base's version of " + test.test() + " " + test.problem() + " on the new code"
+                + test.recursingMethod()
+                        .map(name -> ": " + name + " keeps calling itself")
+                        .orElse("")
+                + ". Check the calls that the edited test no longer makes.";
+    }
+
+    static Optional<String> headline(ReportDocument report) {
+        return RunawayTest.in(report).stream().findFirst().map(test -> "An old test now " + test.problem());
+    }
+
+    /** For the summary, such as {@code 1 old test now overflows the stack}. */
+    static Optional<String> count(ReportDocument report) {
+        List<RunawayTest> tests = RunawayTest.in(report);
+        return tests.stream()
+                .findFirst()
+                .map(first -> PlainText.counted(tests.size(), "old test") + " now "
+                        + (tests.size() == 1 ? first.problem() : "overflow or never end"));
+    }
+}
