@@ -58,9 +58,6 @@ final class CountedJvm {
                         .replace("{counts}", counts.toString().replace(",", ",,"))
                 + scaffolding(project);
         parameters.set("argLine", String.join(" ", defaults) + " " + parameters.get("argLine") + " \"" + agent + '"');
-        if (parameters.get("runOrder").matches("(?i)random|hourly")) {
-            parameters.set("runOrder", "alphabetical");
-        }
     }
 
     /** The agent's options for the siblings that only tests use. A module without main code exists to test them. */
