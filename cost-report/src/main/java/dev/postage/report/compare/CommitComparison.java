@@ -19,6 +19,7 @@ import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.cost.code.changes.BuiltCode;
+import dev.postage.report.document.Account;
 import dev.postage.report.document.AdviceFilter;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.ReportDocument;
@@ -26,6 +27,7 @@ import dev.postage.report.document.Shard;
 import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
@@ -151,9 +153,33 @@ final class CommitComparison {
                     unmatchedLimits.get(0), "matches no test. Use a pattern for package.Class.method or an endpoint");
         }
         TestComparison.Result result = tests.compare(counted, findings);
+        List<BuiltModule> unchecked =
+                new UncheckedSupport(tests, counted, result, new Account(findings.merged())).modules();
+        if (!unchecked.isEmpty() && !hasFailed()) {
+            result = compareWithMainCode(unchecked);
+        }
         methods = Optional.of(result.methods());
         baseSuites = Optional.of(result.base());
         finish(TESTS);
+    }
+
+    /**
+     * Replaces the first comparison with one that counts these modules too. It cannot come first, because the cost of
+     * a module that does only support tests would hide growth in the main code.
+     */
+    private TestComparison.Result compareWithMainCode(List<BuiltModule> modules)
+            throws LaunchException, LimitException, IOException, InterruptedException {
+        checkout.supportModules().countAsMainCode(modules);
+        findings.clear();
+        suites = Optional.of(tests.countWorkingTree());
+        TestComparison.Result result = tests.compare(suites.get(), findings);
+        (hasFailed() ? findings.notes() : findings.background()).add(UncheckedSupport.note(modules));
+        return result;
+    }
+
+    private boolean hasFailed() {
+        int code = findings.report().exitCode();
+        return code == ExitCode.LIMIT_BREACHED.code() || code == ExitCode.FAILED.code();
     }
 
     private void compareFurther(SideMeter meter, List<String> parts)

@@ -35,6 +35,7 @@ public final class Build {
     private final Steps steps;
     private final TestJdks jdks = new TestJdks();
     private final Leftovers leftovers = new Leftovers();
+    private final SupportModules supportModules = new SupportModules();
     private List<Path> changed = List.of();
     private List<Integer> shard = List.of();
     private List<String> renamed = List.of();
@@ -106,7 +107,12 @@ public final class Build {
 
     /** A text that changes with the way in which the project is built. It may contain secrets. */
     public String description() {
-        return arguments + (scenarios ? " with scenarios" : "") + (extent.whole() ? " whole" : "") + shard + renamed;
+        return arguments
+                + (scenarios ? " with scenarios" : "")
+                + (extent.whole() ? " whole" : "")
+                + shard
+                + renamed
+                + supportModules.description();
     }
 
     /**
@@ -138,6 +144,10 @@ public final class Build {
     /** What the tests of all runs so far have written. */
     Leftovers leftovers() {
         return leftovers;
+    }
+
+    SupportModules supportModules() {
+        return supportModules;
     }
 
     /** Runs tests of a commit that {@link #runFirst} has built. */
@@ -216,6 +226,7 @@ public final class Build {
         }
         jdks.learn(facts);
         leftovers.learn(facts);
+        supportModules.learn(facts);
         return new BuildReader(tool, checkout, folder(), facts, output, secrets)
                 .read(sources.isPresent() ? sources.get().changed() : List.of());
     }
@@ -239,6 +250,7 @@ public final class Build {
         if (tests.agent().isPresent()) {
             tests.agent().get().writeTo(exchange);
             jdks.writeTo(exchange);
+            supportModules.writeTo(exchange);
         }
     }
 

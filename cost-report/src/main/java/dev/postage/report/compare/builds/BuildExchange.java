@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *   <li>{@code mixed}: for a {@link MixedCopy}, which must not be compiled, the time limit of its tests in seconds
  *   <li>{@code checkout}: the folder outside which the build must not compile
  *   <li>{@code newest-java}: the {@link TestJdks}, each as a module's folder, a version and an executable
+ *   <li>{@code main-code}: the folders of the {@link SupportModules} that must not be scaffolding
  *   <li>{@code class-path-goal}: a Maven goal that resolves a module's class path
  *   <li>{@code tool-options}: the user's own {@code JAVA_TOOL_OPTIONS}, for the JVMs that Gradle starts
  * </ul>
@@ -44,6 +45,7 @@ import java.util.stream.Stream;
  *   <li>{@code outside}: an output folder that is not in the checkout, for which the build has stopped
  *   <li>{@code testing}, {@code tested}: a run of tests begins or ends, with the milliseconds since the epoch
  *   <li>{@code running}: the plugin, task or test class that has just begun
+ *   <li>{@code scaffolding}: the module is one of the {@link SupportModules}
  *   <li>{@code reactor}: Maven has read all POMs
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
  *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}

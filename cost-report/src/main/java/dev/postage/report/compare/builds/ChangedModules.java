@@ -1,17 +1,23 @@
 package dev.postage.report.compare.builds;
 
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tells from the paths of changed files which modules they belong to. */
 public final class ChangedModules {
     private static final Pattern SOURCE = Pattern.compile("(?:(.*?)/)??src/.*", Pattern.DOTALL);
     private static final Pattern MAIN_CODE =
             Pattern.compile("((?:(?!src/)[^/]+/)*[^/]+)/src/(?:main|\\w+Main)/.*\\.(java|kt|groovy|scala)");
+    private static final Pattern CODE_OR_TEST =
+            Pattern.compile("src/(test\\w*|\\w+Test)/.*|.*\\.(java|kt|groovy|scala)");
     private static final Pattern PROSE = Pattern.compile(".*\\.(md|adoc|rst)|\\.github/.*");
 
     private ChangedModules() {}
@@ -33,8 +39,32 @@ public final class ChangedModules {
         return List.copyOf(folders);
     }
 
+    /** Whether a file of a module has changed that is no source file, test or documentation, such as a resource. */
+    public static boolean hasOtherChanges(String folder, List<String> files) {
+        String start = folder.isEmpty() ? "" : folder + "/";
+        return files.stream()
+                .filter(file -> file.startsWith(start))
+                .map(file -> file.substring(start.length()))
+                .anyMatch(file -> !CODE_OR_TEST.matcher(file).matches()
+                        && !PROSE.matcher(file).matches());
+    }
+
+    /** The folders with changed code that a build with these modules leaves out. */
+    static List<String> outside(List<BuiltModule> modules, Path root, List<String> files) {
+        Stream<String> uncompiled = modules.stream()
+                .flatMap(module -> module.uncompiled().stream())
+                .filter(folder -> folder.startsWith(root))
+                .map(folder -> root.relativize(folder).toString().replace(File.separatorChar, '/'))
+                .filter(folder -> files.stream().anyMatch(file -> file.startsWith(folder + "/")));
+        Stream<String> unknown = withMainCode(files).stream()
+                .filter(folder -> Files.isDirectory(root.resolve(folder)))
+                .filter(folder ->
+                        modules.stream().noneMatch(module -> module.folder().equals(root.resolve(folder))));
+        return Stream.concat(unknown, uncompiled).distinct().toList();
+    }
+
     /** The folders below the root whose main code has changed. */
-    public static List<String> withMainCode(List<String> files) {
+    private static List<String> withMainCode(List<String> files) {
         return files.stream()
                 .map(MAIN_CODE::matcher)
                 .filter(Matcher::matches)

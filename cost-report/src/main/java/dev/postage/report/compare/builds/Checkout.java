@@ -9,7 +9,6 @@ import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -83,17 +82,8 @@ public final class Checkout implements Builds {
     public List<String> changedElsewhere(Commit base, Commit now)
             throws LaunchException, IOException, InterruptedException {
         switchTo(now);
-        List<String> files = repository.changedFiles(base.hash(), now.hash());
-        Stream<String> uncompiled = builds.get(now).modules().stream()
-                .flatMap(module -> module.uncompiled().stream())
-                .filter(folder -> folder.startsWith(root))
-                .map(folder -> root.relativize(folder).toString().replace(File.separatorChar, '/'))
-                .filter(folder -> files.stream().anyMatch(file -> file.startsWith(folder + "/")));
-        Stream<String> unknown = ChangedModules.withMainCode(files).stream()
-                .filter(folder -> Files.isDirectory(root.resolve(folder)))
-                .filter(folder -> builds.get(now).modules().stream()
-                        .noneMatch(module -> module.folder().equals(root.resolve(folder))));
-        return Stream.concat(unknown, uncompiled).distinct().toList();
+        return ChangedModules.outside(
+                builds.get(now).modules(), root, repository.changedFiles(base.hash(), now.hash()));
     }
 
     /** From now on, skips no module. */
@@ -290,6 +280,11 @@ public final class Checkout implements Builds {
     /** See {@link Build#movedToNewerJdk}. */
     public boolean movedToNewerJdk() {
         return build.movedToNewerJdk();
+    }
+
+    /** See {@link SupportModules}. */
+    public SupportModules supportModules() {
+        return build.supportModules();
     }
 
     /** See {@link Build#description}. */

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.maven.artifact.Artifact;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.toolchain.Toolchain;
 
@@ -65,18 +67,25 @@ final class CountedJvm {
         if (!hasClasses(new File(module.getBuild().getOutputDirectory()))) {
             return "";
         }
-        Set<String> supporting = project.stream()
-                .map(each -> each.getGroupId() + ":" + each.getArtifactId())
-                .collect(Collectors.toSet());
+        Map<String, MavenProject> supporting = new HashMap<>();
+        project.stream()
+                .filter(each -> !Exchange.setting("main-code")
+                        .contains(Exchange.folderOf(each).toString()))
+                .forEach(each -> supporting.put(each.getGroupId() + ":" + each.getArtifactId(), each));
         project.stream()
                 .flatMap(each -> each.getDependencies().stream())
                 .filter(dependency -> !"test".equals(dependency.getScope()))
                 .forEach(dependency -> supporting.remove(dependency.getGroupId() + ":" + dependency.getArtifactId()));
-        return module.getArtifacts().stream()
-                .filter(each -> supporting.contains(each.getGroupId() + ":" + each.getArtifactId()))
-                .filter(each -> each.getFile() != null)
-                .map(each -> ",scaffolding=" + each.getFile().getPath().replace(",", ",,"))
-                .collect(Collectors.joining());
+        StringBuilder options = new StringBuilder();
+        for (Artifact artifact : module.getArtifacts()) {
+            MavenProject sibling = supporting.get(artifact.getGroupId() + ":" + artifact.getArtifactId());
+            if (sibling != null && artifact.getFile() != null) {
+                Exchange.report(sibling, "scaffolding", "");
+                options.append(",scaffolding=")
+                        .append(artifact.getFile().getPath().replace(",", ",,"));
+            }
+        }
+        return options.toString();
     }
 
     private static boolean hasClasses(File file) {

@@ -12,6 +12,7 @@ import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,6 +83,13 @@ public final class Findings {
     public void expect(List<String> parts) {
         unfinished.clear();
         unfinished.addAll(parts);
+    }
+
+    /** Forgets what the tests have shown, before they are compared again. No other part may have begun. */
+    public void clear() {
+        reports.clear();
+        Stream.of(notes, background, uncheckedModules, modulesWithSuspects, inCode, runawayTests)
+                .forEach(Collection::clear);
     }
 
     /** Sets the last step of every report, which applies the accepted costs and settles the exit code. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ChangedModulesTest {
     @Test
@@ -11,6 +13,21 @@ final class ChangedModulesTest {
         assertThat(ChangedModules.of(
                         List.of("libs/core/src/test/resources/src/a.md", "src/it/demo/src/A.java", "CHANGES.md")))
                 .containsExactly("", "libs/core");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "server, server/src/main/resources/routes.txt, true",
+        "server, server/build.gradle, true",
+        "'', src/main/resources/routes.txt, true",
+        "server, server/src/main/java/Server.java, false",
+        "server, server/src/test/resources/routes.txt, false",
+        "server, server/src/testFixtures/resources/routes.txt, false",
+        "server, server/README.md, false",
+        "server, server-api/pom.xml, false"
+    })
+    void findsTheChangesThatNoClassFileShows(String module, String file, boolean expected) {
+        assertThat(ChangedModules.hasOtherChanges(module, List.of(file))).isEqualTo(expected);
     }
 
     @Test
