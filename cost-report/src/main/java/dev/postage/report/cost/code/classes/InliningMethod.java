@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
@@ -16,6 +17,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -26,6 +28,9 @@ import org.objectweb.asm.tree.VarInsnNode;
  * @param ownDigest of its name and of everything but the copies, so it stays the same if only those functions change
  */
 public record InliningMethod(MethodCode method, Set<Origin> origins, String ownDigest) {
+    private static final Pattern BOXING = Pattern.compile(
+            "java/lang/(Boolean|Character|Byte|Short|Integer|Long|Float|Double|Number)#(valueOf|[a-z]+Value)");
+
     /** A line of an inline function. The file comes after the folders of its package. */
     public record Origin(String file, int line) {
         /** A line in the source file of a class, which goes by its binary name. The file may have folders already. */
@@ -93,7 +98,8 @@ public record InliningMethod(MethodCode method, Set<Origin> origins, String ownD
 
     /**
      * Replaces the slot of a variable, which depends on the copies, with a hash of its name. Returns false for an
-     * instruction that only moves values around a copy: a loop in that makes the compiler save the caller's stack.
+     * instruction that only moves values around a copy: its body decides whether the compiler saves the caller's
+     * stack, and which boxing it can remove.
      */
     private static boolean normalise(AbstractInsnNode each, MethodNode node) {
         if (each instanceof VarInsnNode access) {
@@ -104,7 +110,12 @@ public record InliningMethod(MethodCode method, Set<Origin> origins, String ownD
         if (each instanceof IincInsnNode increment) {
             increment.var = nameOf(increment.var, each, node).hashCode();
         }
-        return each.getOpcode() != Opcodes.NOP && (each.getOpcode() < Opcodes.POP || each.getOpcode() > Opcodes.SWAP);
+        if (each instanceof MethodInsnNode call) {
+            return !BOXING.matcher(call.owner + "#" + call.name).matches();
+        }
+        return each.getOpcode() != Opcodes.NOP
+                && each.getOpcode() != Opcodes.CHECKCAST
+                && (each.getOpcode() < Opcodes.POP || each.getOpcode() > Opcodes.SWAP);
     }
 
     /** A scope begins just after the first store. The variables of an inline function end in {@code $iv}. */

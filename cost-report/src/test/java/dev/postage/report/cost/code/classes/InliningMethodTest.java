@@ -61,6 +61,7 @@ final class InliningMethodTest {
     @CsvSource({
         "another body,              :4 few=1 :20 other body :21 helper :4 end,      true",
         "a saved stack,             :4 few=1 =7 :20 body :21 helper :4 =7 end,      true",
+        "a boxed argument,          :4 few=1 box :20 body :21 helper :4 end,        true",
         "another slot,              :4 few=5 :20 body :21 helper :4 end,            true",
         "a variable of the copy,    :4 few=1 sum$iv=2 :20 body :21 helper :4 end,   true",
         "moved lines,               :8 few=1 :20 body :21 helper :9 end,            true",
@@ -95,7 +96,7 @@ final class InliningMethodTest {
                 List.of(compile("shop/HelpersKt", "Helpers.kt", 0, ":3 helper")));
     }
 
-    /** In the code, {@code :4} begins a line, {@code name=1} loads a slot, and any other word is a constant. */
+    /** In the code, {@code :4} begins a line, {@code name=1} loads a slot, and words but {@code box} are constants. */
     private static CompiledClass compile(String name, String file, int access, String code) {
         ClassWriter type = new ClassWriter(0);
         type.visit(Opcodes.V17, 0, name, null, "java/lang/Object", null);
@@ -108,6 +109,9 @@ final class InliningMethodTest {
                 method.visitLineNumber(Integer.parseInt(word.substring(1)), start);
             } else if (word.contains("=")) {
                 load(method, word.split("=", 2)[0], Integer.parseInt(word.split("=", 2)[1]), start);
+            } else if (word.equals("box")) {
+                method.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, "java/lang/Integer", "valueOf", "(I)Ljava/lang/Integer;", false);
             } else {
                 method.visitLdcInsn(word);
             }

@@ -1,0 +1,163 @@
+package dev.postage.report.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.document.Checked;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.TestSuite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One comparison of Kotlin code whose inline functions have changed. The second commit uncomments {@code //+}. */
+@Tag("ci")
+final class CompareInlineIT {
+    private static final String MAIN = """
+            package app
+            class Till {
+                var sales = 0
+                inline fun <T> sale(code: String, work: () -> T): T {
+                    //+ Regex("[A-Z]+-[0-9]+").matches(code)
+                    return work()
+                }
+                inline fun refund(amount: Int): Int {
+                    //+ if (amount < 0) return 0
+                    for (i in 1..20) sales += i
+                    return amount
+                }
+                fun audit() = (1..200).sumOf { checked(it) }
+            }
+            inline fun String.weight(of: (Char) -> Int): Int {
+                var sum = of(this[0])
+                //+ for (i in 1..500) sum += i % 1
+                return sum
+            }
+            inline fun <reified T> List<Any>.countOf(): Int {
+                //+ for (i in 1..50) toString()
+                return count { it is T }
+            }
+            inline fun later(crossinline work: () -> Int): Runnable = object : Runnable {
+                override fun run() {
+                    //+ Regex("[A-Z]+-[0-9]+").matches("later")
+                    work()
+                }
+            }
+            inline fun outer(n: Int) = inner(n) + 1
+            inline fun inner(n: Int): Int {
+                //+ Regex("[A-Z]+-[0-9]+").matches("inner")
+                return n
+            }
+            inline fun checked(n: Int): Int {
+                //+ Regex("[A-Z]+-[0-9]+").matches("checked")
+                return n
+            }
+            inline fun stock(n: Int): Int {
+                //+ Regex("[A-Z]+-[0-9]+").matches("stock")
+                return n
+            }
+            inline fun price(n: Int): Int {
+                //+ for (i in 1..5) if (n < -i) return 0
+                return n
+            }
+            inline fun tax(n: Int): Int {
+                //+ Regex("[A-Z]+-[0-9]+").matches("tax")
+                return n
+            }
+            """;
+
+    private static final String TESTS = """
+            package app
+            import org.junit.*
+            import org.junit.Assert.assertEquals
+            class TillTest {
+                private val till = Till()
+                //+ @Test fun startsEmpty() = assertEquals(0, till.sales)
+                @Test fun sells() = repeat(200) { i -> assertEquals(i, till.sale("JAM-1") { i }) }
+                @Test fun refunds() = repeat(200) { assertEquals(it, till.refund(it)) }
+                @Test fun audits() = assertEquals(20100, till.audit())
+                @Test fun weighs() = repeat(200) { assertEquals(3, "jam".weight { 3 }) }
+                @Test fun counts() = repeat(200) { assertEquals(1, listOf(1, "a").countOf<String>()) }
+                @Test fun defers() = repeat(200) { later { it }.run() }
+                private fun nested(n: Int) = outer(n)
+                @Test fun nests() = repeat(200) { assertEquals(it + 1, nested(it)) }
+                @Test fun taxes() = repeat(200) { assertEquals(it, tax(it)) }
+                @Test fun prices() {
+                    val few = 200
+                    val many = 300
+                    repeat(
+                        //+ if (few > 0) many else
+                        few) { price(it) }
+                }
+            }
+            class StockTest {
+                private var items = 0
+                @Before fun fills() = repeat(200) { items += stock(it) }.also { Till().sales }
+                @Test fun hasItems() = assertEquals(19900, items)
+            }
+            """;
+
+    private static TestSuite suite;
+    private static String screen;
+
+    @BeforeAll
+    static void compare(@TempDir Path folder) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(true, "");
+        shop.dependOn("org.jetbrains.kotlin:kotlin-stdlib:2.2.21");
+        shop.addToPom("</properties>", "<kotlin.compiler.daemon>false</kotlin.compiler.daemon>");
+        shop.addToPom("</plugins>", """
+                <plugin>
+                  <groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-maven-plugin</artifactId>
+                  <version>2.2.21</version>
+                  <executions><execution><goals><goal>compile</goal><goal>test-compile</goal></goals></execution>
+                  </executions>
+                </plugin>
+                """);
+        write(shop, "//+");
+        shop.commit();
+        write(shop, "");
+        shop.commitOnBranch("Postage-Accept: app.TillKt#tax +100000%");
+        screen = shop.compareIn("", "--json", "../r.json").ends(3).out();
+        suite = ReportDocument.read(Files.readString(folder.resolve("r.json")))
+                .suites()
+                .get(0);
+    }
+
+    private static void write(ShopProject shop, String comment) throws IOException {
+        shop.write("src/main/java/app/Till.kt", MAIN.replace("//+", comment));
+        shop.write("src/test/java/app/TillTest.kt", TESTS.replace("//+", comment));
+    }
+
+    @Test
+    void blamesTheChangedLineOfEachFunctionThatIsNotAccepted() {
+        assertThat(suite.causes())
+                .as(screen)
+                .map(cause -> cause.tests().get(0).name() + " "
+                        + cause.code().method().orElseThrow() + ":"
+                        + cause.code().line().orElseThrow())
+                .containsExactlyInAnyOrder(
+                        "app.TillTest.sells sale:5",
+                        "app.TillTest.weighs weight:17",
+                        "app.TillTest.counts countOf:21",
+                        "app.TillTest.defers run:26",
+                        "app.TillTest.nests inner:32",
+                        "app.TillTest.audits checked:36",
+                        "app.StockTest.fills stock:40");
+    }
+
+    @Test
+    void onlyTheFunctionOfTheEditedTestIsNotChecked() {
+        assertThat(suite.checked().notChecked())
+                .as(screen)
+                .map(Checked.Row::name)
+                .containsExactlyInAnyOrder("app.TillTest.startsEmpty", "app.TillTest.prices");
+        assertThat(suite.checked().changedMethods())
+                .filteredOn(method -> !method.checked())
+                .map(method -> method.code().method().orElseThrow())
+                .containsExactly("price");
+    }
+}
