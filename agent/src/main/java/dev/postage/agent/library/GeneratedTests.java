@@ -1,5 +1,6 @@
 package dev.postage.agent.library;
 
+import java.lang.reflect.Method;
 import java.util.Optional;
 import net.bytebuddy.jar.asm.Opcodes;
 
@@ -10,6 +11,9 @@ import net.bytebuddy.jar.asm.Opcodes;
  * tests.
  */
 public final class GeneratedTests {
+    /** The method of a JUnit 3 test case that runs its test. It is the body if no ordinary test method is. */
+    public static final String RUN_TEST = "runTest";
+
     private static final String DYNAMIC = "org.junit.jupiter.engine.descriptor.DynamicTestTestDescriptor";
     private static final String DYNAMIC_INTERNAL = "org/junit/jupiter/engine/descriptor/DynamicTestTestDescriptor";
     private static final String FACTORY_INTERNAL = "org/junit/jupiter/engine/descriptor/TestFactoryTestDescriptor";
@@ -30,9 +34,7 @@ public final class GeneratedTests {
             return false;
         }
         if (descriptor.equals("()V")) {
-            return (access & Opcodes.ACC_PUBLIC) != 0
-                    && name.startsWith("test")
-                    && !"java/lang/Object".equals(superName);
+            return (isOrdinaryTest(access, name) || name.equals(RUN_TEST)) && !"java/lang/Object".equals(superName);
         }
         // this lambda does nothing but call the test's Executable
         return descriptor.equals("()Ljava/lang/Void;")
@@ -52,13 +54,33 @@ public final class GeneratedTests {
         for (Class<?> type = receiver.getClass(); type != null; type = type.getSuperclass()) {
             if (type.getName().equals(TEST_CASE)) {
                 // a generated case has its suite's name after the method's
-                String name = String.valueOf(call(type, receiver, "getName"));
-                return name.startsWith(method)
-                        ? Optional.of(new Name(receiver.getClass().getName(), name))
-                        : Optional.empty();
+                Object given = call(type, receiver, "getName");
+                String name = given == null ? RUN_TEST : given.toString();
+                boolean isBody = method.equals(RUN_TEST) ? !namesOrdinaryTest(receiver, name) : name.startsWith(method);
+                return isBody ? Optional.of(new Name(receiver.getClass().getName(), name)) : Optional.empty();
             }
         }
         return Optional.empty();
+    }
+
+    /** Such a test is counted from its own method, which leaves out JUnit's reflection. */
+    private static boolean namesOrdinaryTest(Object testCase, String name) {
+        Method named = null;
+        for (Method method : testCase.getClass().getMethods()) {
+            if (method.getParameterCount() == 0
+                    && name.startsWith(method.getName())
+                    && (named == null
+                            || method.getName().length() > named.getName().length())) {
+                named = method;
+            }
+        }
+        return named != null
+                && named.getReturnType() == void.class
+                && isOrdinaryTest(named.getModifiers(), named.getName());
+    }
+
+    private static boolean isOrdinaryTest(int access, String name) {
+        return (access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC)) == Opcodes.ACC_PUBLIC && name.startsWith("test");
     }
 
     /**

@@ -54,6 +54,35 @@ class IndirectTestsIT {
             class Middle extends Base {}
             """;
 
+    private static final String JUNIT_3 = """
+            import junit.framework.*;
+            public class Till extends Base {
+                public Till(String name) { super(name); }
+                public static void testAll() { made = new byte[64_000]; }
+                public void test() { made = new byte[64]; }
+                public void checks() { made = new byte[64_000]; }
+                @org.junit.Test public void annotated() { made = new byte[64_000]; }
+                public static Test suite() {
+                    TestSuite all = new TestSuite(Till.class);
+                    all.addTest(new Till("checks"));
+                    all.addTest(new Till("annotated"));
+                    all.addTest(new TestCase("own body") {
+                        @Override protected void runTest() { made = new byte[64_000]; }
+                    });
+                    return all;
+                }
+            }
+            """;
+
+    private static final String JUNIT_3_BASE = """
+            public abstract class Base extends junit.framework.TestCase {
+                static Object made;
+                Base(String name) { super(name); }
+                @Override protected void runTest() throws Throwable { super.runTest(); }
+                public static void testInherited() { made = new byte[64_000]; }
+            }
+            """;
+
     @TempDir
     private Path folder;
 
@@ -71,6 +100,19 @@ class IndirectTestsIT {
         Map<String, PointCounts.Cost> tests = count(TEST_NG + "@Test class Base {}", "Till");
         assertThat(tests).containsOnlyKeys("direct", "implicit");
         assertThat(tests.get("implicit")).isEqualTo(tests.get("direct"));
+    }
+
+    @Test
+    void countsEveryKindOfJUnit3TestOnceInTheVintageEngine() throws IOException {
+        Files.writeString(folder.resolve("Base.java"), JUNIT_3_BASE);
+
+        Map<String, PointCounts.Cost> tests =
+                count(JUNIT_3, "org.junit.platform.console.ConsoleLauncher", "execute", "-c", "Till");
+
+        assertThat(tests).containsOnlyKeys("test", "testAll", "testInherited", "checks", "annotated", "own body");
+        assertThat(tests.remove("test").bytes()).as("without reflection").isEqualTo(80);
+        assertThat(tests.values()).allSatisfy(cost -> assertThat(cost.bytes()).isGreaterThan(64_000));
+        assertThat(CountsReader.read(folder.resolve("run.counts")).points()).allMatch(test -> test.runs() == 1);
     }
 
     private Map<String, PointCounts.Cost> count(String source, String... program) throws IOException {
@@ -94,7 +136,16 @@ class IndirectTestsIT {
                 .map(File::getPath)
                 .collect(Collectors.joining(File.pathSeparator));
         ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
-        assertThat(javac.run(System.out, System.err, "--release", "17", "-cp", jars, "-d", classes, file))
+        assertThat(javac.run(
+                        System.out,
+                        System.err,
+                        "--release",
+                        "17",
+                        "-cp",
+                        jars + File.pathSeparator + folder,
+                        "-d",
+                        classes,
+                        file))
                 .isZero();
         return String.join(File.pathSeparator, classes, file, jars);
     }

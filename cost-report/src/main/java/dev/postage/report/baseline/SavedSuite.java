@@ -229,6 +229,9 @@ public record SavedSuite(
         return suite.withTests(suite.tests().stream()
                 .filter(test -> format.judgesMainCode() || !test.isSetUp())
                 .filter(test -> format.judgesContainers() || !test.isContainer())
+                .filter(test -> format.judgesRunTest()
+                        || !test.beginsInRunTest()
+                        || findAsWritten(test, Phase.COLD).isPresent())
                 .map(test -> includesScaffolding(test) ? test.withScaffolding() : test)
                 .map(test -> hasOwnThreadOnly(test) ? test.ownThread().orElse(test) : test)
                 .toList());

@@ -14,6 +14,7 @@ package dev.postage.report.baseline;
  * @param judgedByMethods whether growth is attributed by what the changed methods cost, and not by statistics
  * @param judgesMainCode whether entries may leave out scaffolding, and set-up methods have entries
  * @param judgesContainers whether the containers of tests have entries
+ * @param judgesRunTest whether JUnit 3 tests without an ordinary test method have entries
  */
 public record SuiteFormat(
         int version,
@@ -26,7 +27,8 @@ public record SuiteFormat(
         boolean requiresCheckedRows,
         boolean judgedByMethods,
         boolean judgesMainCode,
-        boolean judgesContainers) {
+        boolean judgesContainers,
+        boolean judgesRunTest) {
     static final SuiteFormat CURRENT = of(10);
 
     static SuiteFormat of(int version) {
@@ -43,6 +45,7 @@ public record SuiteFormat(
                 since6,
                 version >= 8,
                 version >= 9,
+                version >= 10,
                 version >= 10);
     }
 }

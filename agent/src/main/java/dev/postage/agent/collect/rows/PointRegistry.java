@@ -150,10 +150,13 @@ public final class PointRegistry {
     }
 
     private synchronized InvocationStatistics generated(GeneratedTests.Name test, MethodName body) {
-        String key = test.className() + "#generated " + test.name();
+        boolean indirect = body.name().equals(GeneratedTests.RUN_TEST);
+        // the method that JUnit 3 goes on to call may be a test by its annotation too, and must share the point
+        String key = test.className() + (indirect ? "#" + test.name() + "()V" : "#generated " + test.name());
         if (!points.containsKey(key)) {
             // the body is shared by many tests, so its name must not identify any
-            MethodName method = new MethodName(body.className(), test.name(), "()V");
+            MethodName method =
+                    new MethodName(body.className(), (indirect ? body.name() + " " : "") + test.name(), "()V");
             points.put(key, new InvocationStatistics(test.className(), method, test.name(), width));
         }
         return points.get(key);

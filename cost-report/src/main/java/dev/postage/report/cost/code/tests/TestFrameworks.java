@@ -27,19 +27,19 @@ record TestFrameworks(ClassIndex classes) {
         if (annotations(method.visibleAnnotations).anyMatch(each -> marksTest(each, new HashSet<>()))) {
             return true;
         }
-        boolean plain = (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC))
-                        == Opcodes.ACC_PUBLIC
+        boolean plain = (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC)) == Opcodes.ACC_PUBLIC
                 && !method.name.startsWith("<")
                 && method.desc.endsWith(")V");
         return plain && classes.lineage(type.name).anyMatch(each -> marksAsTest(each, method));
     }
 
-    /** JUnit 3 goes by the name, and TestNG's annotation on a class stands for all that has none of its own. */
+    /** JUnit 3 goes by the name. TestNG's annotation on a class stands for each instance method without one. */
     private static boolean marksAsTest(ClassNode type, MethodNode method) {
         return ("junit/framework/TestCase".equals(type.superName)
                         && method.name.startsWith("test")
                         && method.desc.equals("()V"))
-                || (annotations(type.visibleAnnotations)
+                || ((method.access & Opcodes.ACC_STATIC) == 0
+                        && annotations(type.visibleAnnotations)
                                 .anyMatch(each -> each.desc.equals("Lorg/testng/annotations/Test;"))
                         && annotations(method.visibleAnnotations)
                                 .noneMatch(each -> each.desc.startsWith("Lorg/testng/")));

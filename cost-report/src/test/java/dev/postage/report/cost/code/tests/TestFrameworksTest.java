@@ -34,6 +34,7 @@ final class TestFrameworksTest {
             class Helper { public void testAdds() {} }
             @org.testng.annotations.Test class AnnotatedTest {
                 public void adds() {}
+                public static void main() {}
                 public int size() { return 0; }
                 void helps() {}
                 @org.testng.annotations.BeforeMethod public void setUp() {}
@@ -68,8 +69,8 @@ final class TestFrameworksTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
-            JUnit 3 goes by the name,                   OldTest,       testAdds
-            also in a subclass,                         OlderTest,     testRemoves testAdds
+            JUnit 3 goes by the name,                   OldTest,       testAdds testAll
+            also in a subclass,                         OlderTest,     testRemoves testAdds testAll
             but not in any other class,                 Helper,        ''
             TestNG's annotation on a class,             AnnotatedTest, adds
             an annotation of the project that has that, ComposedTest,  adds
