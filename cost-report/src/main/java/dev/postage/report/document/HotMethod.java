@@ -14,6 +14,7 @@ import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.accept.AcceptLine;
 import dev.postage.report.verdict.accept.Acceptance;
 import dev.postage.report.verdict.accept.Excess;
+import dev.postage.report.verdict.hot.HotRules;
 import dev.postage.report.verdict.hot.JudgedSample;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -46,6 +47,7 @@ public record HotMethod(
 
     private static final Comparator<Cost> WORST_FIRST = Comparator.comparing((Cost cost) -> !cost.fails())
             .thenComparing(cost -> cost.exceeded().isEmpty())
+            .thenComparing(cost -> !cost.varies())
             .thenComparing(cost -> cost.rule().isEmpty())
             .thenComparing(cost -> cost.before().isEmpty())
             .thenComparing(Cost::telling, Comparator.reverseOrder())
@@ -87,7 +89,12 @@ public record HotMethod(
 
         /** Whether it has grown, but possibly by chance. */
         public boolean varies() {
-            return exceeded.isEmpty() && rule.isPresent();
+            return exceeded.isEmpty() && rule.isPresent() && notice().isEmpty();
+        }
+
+        /** Why its growth passes; empty unless it gets a notice. */
+        public Optional<String> notice() {
+            return rule.map(HotRules.NOTICES::get);
         }
 
         /** Growth says most, and then the largest saving. */

@@ -69,6 +69,10 @@ final class CompareHotIT {
                 public static int fields(String line) { return [[line|new String(line)]].split(",").length; }
                 // postage:hto
                 static int first(String line) { return line.charAt(0); } // postage:ignore
+                // postage:hot
+                static void reject(String line) { throw new IllegalStateException([[line|new String(line)]]); }
+                // postage:hot
+                static int width(String line) { return [[line|new String(line)]].length(); }
             }
             """;
 
@@ -76,6 +80,9 @@ final class CompareHotIT {
             package broker;
             public class ParserTest {
                 @org.junit.Test public void splits() { for (int i = 0; i < 10; i++) Parser.fields("a,b"); }
+                @org.junit.Test public void rejects() { try { Parser.reject("a"); } catch (RuntimeException e) {} }
+                @org.junit.Test(expected = ArithmeticException.class)
+                public void divides() { Parser.fields("" + 1 / Parser.width("")); }
             }
             """;
 
@@ -98,7 +105,7 @@ final class CompareHotIT {
                         "Broker.decode costs more for each call in BrokerTest.publishes: objects 1 -> 2",
                         "Added by Broker.payload(Broker.java:9)",
                         "instructions 407 -> 493. Added by Broker.route(Broker.java:16), which calls Broker.spin.",
-                        "5 hot methods: 3 fail, 1 not called, 1 not reached");
+                        "7 hot methods: 3 fail, 1 not called, 1 not reached, 2 notice");
         assertThat(found.methodsIn("broker"))
                 .filteredOn(ChangedMethod::takesNewLock)
                 .singleElement()
@@ -110,6 +117,16 @@ final class CompareHotIT {
     void namesTheNewCallOfALineThatHasACostlierOne() throws Exception {
         assertThat(Regressions.compare(folder).sentences())
                 .contains("Added by Parser.fields(Parser.java:4), which allocates String.");
+    }
+
+    @Test
+    void callsThatThrowOrWhoseTestExpectsAnExceptionGetTheWideLimits() throws Exception {
+        String reason = ". That passes without --strict, because that test ends in an exception.";
+
+        assertThat(Regressions.compare(folder).sentences())
+                .contains(
+                        "Parser.reject has grown in ParserTest.rejects" + reason,
+                        "Parser.width has grown in ParserTest.divides" + reason);
     }
 
     @Test

@@ -3,9 +3,12 @@ package dev.postage.report.compare.suites;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.runs.MethodKey;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -40,7 +43,18 @@ record HotComparison(SuiteComparison comparison, Experiment experiment) {
                         .ifPresent(later -> questions.add(reader.aboutBackground(later, /* ofOldTests= */ true)));
             }
         }
-        return questions;
+        return traded(questions, comparison);
+    }
+
+    /** Lets a method's savings in some tests pay for its growth in others. A shard does not know its total. */
+    static List<HotQuestion> traded(List<HotQuestion> questions, SuiteComparison comparison) {
+        if (comparison.strict() || comparison.inShard()) {
+            return questions;
+        }
+        Map<MethodKey, Long> addedPs = new HashMap<>();
+        questions.forEach(question -> question.samples()
+                .forEach((place, sample) -> addedPs.merge(place.method(), sample.addedPs(), Long::sum)));
+        return questions.stream().map(question -> question.traded(addedPs)).toList();
     }
 
     private boolean isAffectedInBackground(ModuleVerdict module) {

@@ -35,6 +35,13 @@ record HotQuestion(
         return openPlaces().map(Place::method);
     }
 
+    /** @param addedPs the estimated time that each method has added over all tests */
+    HotQuestion traded(Map<MethodKey, Long> addedPs) {
+        Map<Place, JudgedSample> judged = new LinkedHashMap<>(samples);
+        judged.replaceAll((place, sample) -> sample.traded(addedPs.get(place.method())));
+        return new HotQuestion(reader, first, ofOldTests, judged, settled);
+    }
+
     @Override
     public List<JudgedTest> open() {
         return openPlaces()

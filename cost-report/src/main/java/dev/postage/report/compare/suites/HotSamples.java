@@ -108,7 +108,9 @@ record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> p
 
     private void add(HotSample sample, String row, Supplier<SuiteChanges> changes, Map<Place, JudgedSample> to) {
         if (sample.isCompared()) {
-            to.put(new Place(sample.path().method(), row), JudgedSample.of(sample, comparison.edits(), changes));
+            to.put(
+                    new Place(sample.path().method(), row),
+                    JudgedSample.of(sample, comparison.edits(), changes, comparison.strict()));
         }
     }
 

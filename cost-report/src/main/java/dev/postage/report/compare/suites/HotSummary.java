@@ -21,7 +21,8 @@ record HotSummary(SuiteComparison comparison, List<JudgedSample> samples) {
     static HotSummary of(SuiteComparison comparison, List<HotQuestion> answered) {
         return new HotSummary(
                 comparison,
-                answered.stream()
+                // a second run may have replaced samples whose growth was chance
+                HotComparison.traded(answered, comparison).stream()
                         .flatMap(each -> each.samples().values().stream())
                         .toList());
     }

@@ -36,9 +36,16 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
                     OPERATIONS.stream(), Stream.of(InclusiveCost.INCIDENTAL, InclusiveCost.TURNS))
             .toList();
 
+    /** The label of the frames in the stack traces of the exceptions that it created. */
+    public static final String STACK_FRAMES = "exceptions.frames";
+
     /** The events that a saved baseline lacks. */
-    public static final List<String> BETWEEN_COMMITS =
-            List.of(InclusiveCost.DEFERRED, InclusiveCost.LOCKS, InclusiveCost.SHARED_LOCKS);
+    public static final List<String> BETWEEN_COMMITS = List.of(
+            InclusiveCost.DEFERRED,
+            InclusiveCost.LOCKS,
+            InclusiveCost.SHARED_LOCKS,
+            InclusiveCost.THROWN,
+            STACK_FRAMES);
 
     /** A header and one field, on a 64-bit JVM. */
     public static final long SMALLEST_OBJECT_BYTES = 16;

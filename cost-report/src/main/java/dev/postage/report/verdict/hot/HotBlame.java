@@ -39,7 +39,9 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 .filter(method ->
                         sample.growth(method.key(), metric) > 0 && (isOnPath(method) || matchesGrowth(method)))
                 .toList();
-        return innermost(grown.stream().filter(method -> accounts(shareOfEdit(method))))
+        return innermost(grown.stream()
+                        .filter(method -> accounts(shareOfEdit(method)))
+                        .toList())
                 .map(this::causeIn)
                 .or(this::library)
                 .or(() -> largestOnPath(grown))
@@ -50,23 +52,39 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         return Shares.accountsFor(part, sample.growth(metric));
     }
 
-    /** A caller has the growth of its callee too. A new method has no earlier cost, so the line that calls it pays. */
-    private Optional<EditedMethod> innermost(Stream<EditedMethod> methods) {
-        return methods.min(Comparator.comparing((EditedMethod method) -> !isOnPath(method))
-                .thenComparing(method -> sample.before(method.key()).calls() == 0)
-                .thenComparingLong(method -> sample.after(method.key()).total().instructions()));
+    /**
+     * A caller has the growth of its callee too. A new method has no earlier cost, so the line that calls it pays. One
+     * off the path may match by coincidence, so it yields to new calls on the path that explain the growth.
+     */
+    private Optional<EditedMethod> innermost(List<EditedMethod> methods) {
+        boolean explained = methods.stream()
+                .anyMatch(method -> isOnPath(method)
+                        && (method.onlyInserts() || !linesWithNewCall(method).isEmpty())
+                        && accounts(onChangedLines(method)));
+        return methods.stream()
+                .min(Comparator.comparing((EditedMethod method) -> explained && !isOnPath(method))
+                        .thenComparing(method -> sample.before(method.key()).calls() == 0)
+                        .thenComparingLong(
+                                method -> sample.after(method.key()).total().instructions()));
     }
 
     private boolean isOnPath(EditedMethod method) {
         return sample.path().reach().contains(method.key());
     }
 
-    /** The class files do not show every call. A method that has added just as much has probably run inside it. */
+    /**
+     * The class files do not show every call, such as that of a stored factory. A method that has added just as many
+     * instructions, or most of the allocation and no more, has probably run inside the hot one.
+     */
     private boolean matchesGrowth(EditedMethod method) {
         double added = sample.growth(Metric.INSTRUCTIONS);
+        double part = sample.growth(method.key(), metric);
+        boolean allocates =
+                (metric == Metric.BLOCKS || metric == Metric.BYTES) && accounts(part) && part <= sample.growth(metric);
         return sample.before(method.key()).calls() > 0
-                && 100 * Math.abs(sample.growth(method.key(), Metric.INSTRUCTIONS) - added)
-                        <= NoiseThresholds.JITTER_PERCENT * Math.abs(added);
+                && (allocates
+                        || 100 * Math.abs(sample.growth(method.key(), Metric.INSTRUCTIONS) - added)
+                                <= NoiseThresholds.JITTER_PERCENT * Math.abs(added));
     }
 
     /** Several edits may account for the growth together. */
@@ -111,9 +129,11 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         double growth = sample.growth(method.key(), metric);
         boolean steers = method.changedLines().isEmpty()
                 || (!method.onlyInserts() && method.branchingLine().isPresent());
-        double onLines =
-                byChangedLine(method).values().stream().mapToDouble(it -> it).sum();
-        return steers ? growth : Math.min(growth, onLines);
+        return steers ? growth : Math.min(growth, onChangedLines(method));
+    }
+
+    private double onChangedLines(EditedMethod method) {
+        return byChangedLine(method).values().stream().mapToDouble(it -> it).sum();
     }
 
     /** Only calls are measured by line, so the method's own work goes to the changed line that looks like it. */
@@ -139,10 +159,19 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
     private Map<SourceSite, Counts> sitesOf(EditedMethod method) {
         Map<SourceSite, Counts> sites = new HashMap<>(sample.after(method.key()).sites());
         sites.replaceAll((site, cost) -> {
-            long created = site.callee().endsWith("#<init>") ? cost.extra(MethodCost.ENTRIES) : 0;
+            long created = site.callee().endsWith("#<init>") && !isOldAllocation(method, site)
+                    ? cost.extra(MethodCost.ENTRIES)
+                    : 0;
             return new MethodCost(cost.plus(new Counts(0, created, 0)), Map.of()).betweenCommits();
         });
         return sites;
+    }
+
+    /** Other arguments do not make an allocation new, but another condition on its line can let it run more often. */
+    private boolean isOldAllocation(EditedMethod method, SourceSite site) {
+        return method.changedLines().contains(site.line())
+                && !method.branchingLine().equals(Optional.of(site.line()))
+                && edits.alreadyAllocated(method, site.callee().replace("#<init>", ""));
     }
 
     /** It is only known in instructions. */
@@ -188,13 +217,8 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         double growth = sample.growth(method.key(), metric);
         Map<Integer, Double> all = byLine(method);
         Set<Integer> changed = byChangedLine(method).keySet();
-        Set<Integer> withNewCall = edits.changes().stream()
-                .filter(change -> change.callsMore()
-                        && change.key().className().equals(method.change().key().className()))
-                .map(CodeChange::line)
-                .collect(Collectors.toSet());
-        boolean onChangedLines =
-                Shares.accountsFor(changed.stream().mapToDouble(all::get).sum(), growth);
+        Set<Integer> withNewCall = linesWithNewCall(method);
+        boolean onChangedLines = Shares.accountsFor(onChangedLines(method), growth);
         return all.keySet().stream()
                 .filter(line -> changed.contains(line)
                         ? all.get(line) > 0
@@ -204,6 +228,15 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 .min(Comparator.comparing((Integer line) -> !Shares.accountsFor(all.get(line), growth))
                         .thenComparing(line -> !withNewCall.contains(line))
                         .thenComparingDouble(line -> Math.abs(all.get(line) - growth)));
+    }
+
+    private Set<Integer> linesWithNewCall(EditedMethod method) {
+        return edits.changes().stream()
+                .filter(change -> change.callsMore()
+                        && change.key().className().equals(method.change().key().className()))
+                .map(CodeChange::line)
+                .filter(method.lines()::contains)
+                .collect(Collectors.toSet());
     }
 
     /** The line may have an old call that costs more, so this takes the one that costs about what was added. */

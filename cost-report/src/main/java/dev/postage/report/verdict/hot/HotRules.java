@@ -8,12 +8,16 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.verdict.Allowance;
+import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.change.OwnGrowth;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Decides which growth of a hot method fails. */
@@ -27,6 +31,14 @@ public final class HotRules {
     /** A thread that has to wait for a lock or a queue allocates a node. */
     private static final int STRAY_OBJECTS = 2;
 
+    /** The JIT compiler removes much of a null check or a call of a small helper. */
+    private static final int INSTRUCTION_FLOOR = 50;
+
+    private static final int OBJECT_PERCENT = 5;
+
+    /** The time that a trade may add to a call however short it is: about that of a buffer of 6 KB. */
+    private static final int TRADE_FLOOR_NS = 1000;
+
     static final Rule<Growth> FEW_STRAYS = new Rule<>(
             "stray objects",
             "Where timing matters, all its calls in a test may together allocate " + STRAY_OBJECTS + " more objects.",
@@ -37,7 +49,7 @@ public final class HotRules {
     static final Rule<Growth> HOT_METHOD = new Rule<>(
             "hot method",
             "A call of a hot method fails in any test if a change makes it break a scenario's default limit on"
-                    + " instructions, objects, bytes or shared locks.",
+                    + " instructions, objects, bytes or shared locks, and no rule below excuses that.",
             it -> it.cause.isPresent());
 
     static final Rule<Growth> FIRST_USE = new Rule<>(
@@ -48,6 +60,30 @@ public final class HotRules {
                     && it.cause.filter(HotCause::assignsField).isPresent()
                     && NoiseThresholds.RARE_EVENT_DIVISOR * it.sample.growth(Metric.BLOCKS)
                             < it.sample.after().calls());
+
+    static final Rule<Growth> SMALL_GROWTH = new Rule<>(
+            "small growth",
+            "Without `--strict`, up to " + INSTRUCTION_FLOOR + " more instructions or " + OBJECT_PERCENT
+                    + " % more objects in a call are a notice.",
+            it -> it.isSmall(it.check.actual()));
+
+    static final Rule<Growth> ERROR_PATH = new Rule<>(
+            "error path",
+            "Without `--strict`, a call that throws at both commits, or whose test expects to end in an exception, has"
+                    + " the wide limits of a test. Growth within them is a notice.",
+            HotRules::isInErrorPath);
+
+    static final Rule<Growth> FASTER_CALL = new Rule<>(
+            "faster call",
+            "Without `--strict`, more instructions, objects or bytes are a notice if the call's estimated time falls.",
+            it -> !it.strict && it.metric() instanceof Metric && HotTime.added(it.sample) < 0);
+
+    static final Rule<Trade> FASTER_OVERALL = new Rule<>(
+            "faster overall",
+            "Without `--strict` or shards, they are also a notice if the method's estimated time over all tests does"
+                    + " not rise. The call's instructions may at most double, and its time may double or grow by "
+                    + TRADE_FLOOR_NS + " ns.",
+            HotRules::isFairTrade);
 
     static final Rule<Growth> OTHER_MIX = new Rule<>(
             "other mix",
@@ -72,20 +108,81 @@ public final class HotRules {
             HotRules::mayBeChance);
 
     /** In the order in which they are applied. */
-    public static final List<Rule<?>> ALL =
-            List.of(HOT_METHOD, FEW_STRAYS, FIRST_USE, OTHER_MIX, HOT_THREAD, NOT_REPEATED);
+    public static final List<Rule<?>> ALL = List.of(
+            HOT_METHOD,
+            FEW_STRAYS,
+            FIRST_USE,
+            SMALL_GROWTH,
+            ERROR_PATH,
+            FASTER_CALL,
+            OTHER_MIX,
+            HOT_THREAD,
+            FASTER_OVERALL,
+            NOT_REPEATED);
+
+    /** Why growth passes with a notice, by the name of the rule. Any other excuse is that it may be chance. */
+    public static final Map<String, String> NOTICES = Map.of(
+            SMALL_GROWTH.name(), "the growth is small",
+            ERROR_PATH.name(), "that test ends in an exception",
+            FASTER_CALL.name(), "the call's estimated time falls",
+            FASTER_OVERALL.name(), "it saves at least as much estimated time in other tests");
 
     /** A broken limit of a sample. */
-    record Growth(HotSample sample, LimitCheck check, Optional<HotCause> cause) {
+    record Growth(HotSample sample, LimitCheck check, Optional<HotCause> cause, boolean strict) {
         MetricId metric() {
             return check.limit().measure().id();
         }
+
+        /** Whether a mean of this much for each call would only be a little over the limit. */
+        boolean isSmall(Amount mean) {
+            return !strict && metric() instanceof Metric && small().permits(mean);
+        }
+
+        private Allowance small() {
+            Bound.Growth bound = (Bound.Growth) check.limit().bound();
+            return Allowance.of(
+                    new Bound.Growth(
+                            metric() == Metric.BLOCKS ? BigDecimal.valueOf(OBJECT_PERCENT) : bound.percent(),
+                            metric() == Metric.INSTRUCTIONS ? BigDecimal.valueOf(INSTRUCTION_FLOOR) : bound.floor()),
+                    check.before().orElseThrow());
+        }
     }
+
+    /** @param addedPs the sum of {@link HotTime#added} over all samples of the method */
+    record Trade(HotSample sample, List<LimitCheck> broken, long addedPs) {}
 
     /** One limit in two runs of both commits. It was broken in the first. */
     record Runs(LimitCheck first, LimitCheck second) {}
 
     private HotRules() {}
+
+    /** Only the calls that throw get the wide limit, so one bad message does not loosen that of many good ones. */
+    private static boolean isInErrorPath(Growth growth) {
+        HotSample sample = growth.sample;
+        double share = (double) sample.throwingCalls() / sample.after().calls();
+        LimitProfile profile = sample.dependsOnTiming() ? LimitProfile.SUITE : LimitProfile.SUITE_REPEATABLE;
+        double small = growth.small().total().doubleValue();
+        return !growth.strict
+                && Limit.of(DefaultLimit.of(profile, List.of(growth.metric()))).stream()
+                        .map(limit -> sample.check(limit).allowed().orElseThrow())
+                        .map(wide -> small + share * (wide.total().doubleValue() - small))
+                        .anyMatch(total -> new Allowance(
+                                        BigDecimal.valueOf(total),
+                                        sample.before().calls())
+                                .permits(growth.check.actual()));
+    }
+
+    private static boolean isFairTrade(Trade trade) {
+        HotSample sample = trade.sample;
+        long before = HotTime.perCall(sample.before());
+        return trade.addedPs <= 0
+                && trade.broken.stream()
+                        .allMatch(check -> check.limit().measure().id() instanceof Metric)
+                && HotTime.added(sample) > 0
+                && HotTime.perCall(sample.after()) - before <= Math.max(before, 1000L * TRADE_FLOOR_NS)
+                && 2 * sample.growth(Metric.INSTRUCTIONS)
+                        <= sample.after().total().instructions();
+    }
 
     private static boolean isExplainedByMix(Growth growth) {
         MethodCost before = growth.sample.before();
@@ -97,7 +194,8 @@ public final class HotRules {
                 * growth.metric().of(before.total())
                 / calls;
         Amount remainder = new Amount(growth.metric().of(after.total()) - Math.round(further), calls);
-        return after.calls() != calls && growth.check.allowed().orElseThrow().permits(remainder);
+        return after.calls() != calls
+                && (growth.check.allowed().orElseThrow().permits(remainder) || growth.isSmall(remainder));
     }
 
     private static boolean breaksWideLimit(Growth growth) {

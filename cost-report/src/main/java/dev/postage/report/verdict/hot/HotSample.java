@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.hot;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -93,6 +94,18 @@ public record HotSample(
     /** Whether chance can decide which calls it gets, and what they find. */
     boolean dependsOnTiming() {
         return row.map(test -> test.cost().dependsOnTiming()).orElse(true);
+    }
+
+    /** How many of its calls end in an exception at both commits, or are made by a test that does. */
+    long throwingCalls() {
+        long calls = after().calls();
+        long earlier = before().total().extra(InclusiveCost.THROWN) * calls / before().calls();
+        long inTest = row.map(JudgedTest::cost)
+                .filter(test -> !test.isFailing())
+                .map(test -> calls * test.thrown() / test.allRuns().runs())
+                .orElse(0L);
+        return Math.min(
+                calls, Math.max(inTest, Math.min(earlier, after().total().extra(InclusiveCost.THROWN))));
     }
 
     /** Checks the mean of a call. */

@@ -25,8 +25,9 @@ public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<S
      * Judges one run of both commits.
      *
      * @param changes only asked for if the sample has grown
+     * @param strict whether small growth fails too
      */
-    public static JudgedSample of(HotSample sample, Edits edits, Supplier<SuiteChanges> changes) {
+    public static JudgedSample of(HotSample sample, Edits edits, Supplier<SuiteChanges> changes, boolean strict) {
         List<LimitCheck> exceeded = Severity.ranked(HotSample.LIMITS.stream()
                 .map(sample::check)
                 .filter(check -> check.outcome() == LimitCheck.Outcome.BROKEN)
@@ -35,14 +36,19 @@ public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<S
                 .map(check -> new HotRules.Growth(
                         sample,
                         check,
-                        new HotBlame(sample, check.limit().measure().id(), edits, changes.get()).cause()))
+                        new HotBlame(sample, check.limit().measure().id(), edits, changes.get()).cause(),
+                        strict))
                 .filter(growth -> HotRules.HOT_METHOD.appliesTo(growth)
                         && Rule.applying(List.of(HotRules.FEW_STRAYS, HotRules.FIRST_USE), growth)
                                 .isEmpty())
                 .collect(Collectors.partitioningBy(growth -> excuseOf(growth).isPresent()));
         List<HotRules.Growth> failing = byExcuse.get(false);
         return failing.isEmpty()
-                ? excused(sample, byExcuse.get(true).stream().findFirst().flatMap(JudgedSample::excuseOf))
+                ? excused(
+                        sample,
+                        byExcuse.get(true).stream()
+                                .flatMap(growth -> excuseOf(growth).stream())
+                                .min(Comparator.comparing(HotRules.NOTICES::containsKey)))
                 : new JudgedSample(
                         sample,
                         failing.stream().map(HotRules.Growth::check).toList(),
@@ -53,7 +59,15 @@ public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<S
     }
 
     private static Optional<String> excuseOf(HotRules.Growth growth) {
-        return Rule.applying(List.of(HotRules.OTHER_MIX, HotRules.HOT_THREAD), growth).stream()
+        return Rule.applying(
+                        List.of(
+                                HotRules.SMALL_GROWTH,
+                                HotRules.ERROR_PATH,
+                                HotRules.FASTER_CALL,
+                                HotRules.OTHER_MIX,
+                                HotRules.HOT_THREAD),
+                        growth)
+                .stream()
                 .findFirst();
     }
 
@@ -63,6 +77,18 @@ public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<S
 
     public boolean fails() {
         return !broken.isEmpty();
+    }
+
+    /** The estimated time that it adds to that of its method over all tests, in picoseconds; negative if it saves. */
+    public long addedPs() {
+        return HotTime.added(sample);
+    }
+
+    /** Excuses it if other tests save the time that it adds, given the sum of its method's {@link #addedPs}. */
+    public JudgedSample traded(long totalPs) {
+        return fails() && HotRules.FASTER_OVERALL.appliesTo(new HotRules.Trade(sample, broken, totalPs))
+                ? excused(sample, Optional.of(HotRules.FASTER_OVERALL.name()))
+                : this;
     }
 
     /** Keeps the broken limits that a second run of both commits confirms. One that keeps all limits replaces it. */

@@ -12,6 +12,7 @@ import dev.postage.agent.counts.ServiceCounts;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.compare.builds.BuildResult.Status;
+import dev.postage.report.cost.methods.MethodCost;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
  *   <li>{@code mocks=N}: further instructions in scaffolding; {@code whole}: its JVM does not keep that apart
  *   <li>{@code incidental=N}, {@code turns=N}, {@code mock.calls=N}: those events of each of its methods and calls
  *   <li>{@code locks=N}, {@code shared=N}: the locks that they take, and how many of those are shared
+ *   <li>{@code thrown=N}, {@code frames=N}: how many of their calls throw, and the stack frames that they capture
  *   <li>{@code set-up:WORD}, {@code thread:WORD}: the same words for its set-up, and for a thread that it feeds
  *   <li>{@code started:WORD}: the same for a thread that it starts itself
  *   <li>{@code sql.statements=N}, or another of the {@link #METRICS}: like {@code objects}
@@ -80,7 +82,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
             "((set-up|thread|started|first|cheapest):)?([a-z]|t\\d+|" + CALL + "|" + String.join("|", METRICS)
                     + "|own|json-(api|bind)|objects|bytes|once|runs|peak|edited|recompiled|nested|fails|hangs|skipped|retried|lost"
                     + "|overflows|uncounted|exact|mocks|whole|incidental|turns|locks|shared|mock.calls"
-                    + "|inlines|beside-edit|mockito"
+                    + "|thrown|frames|inlines|beside-edit|mockito"
                     + "|endpoint|direct|untotalled|arguments|loop|lambda|throughout|waitless|jvms|async|throws)");
 
     /** Semicolons separate the tests. */
@@ -280,6 +282,8 @@ record ScriptedTest(String name, Map<String, Long> words) {
                 InclusiveCost.TURNS, number("turns"),
                 InclusiveCost.LOCKS, number("locks"),
                 InclusiveCost.SHARED_LOCKS, number("shared"),
+                InclusiveCost.THROWN, number("thrown"),
+                MethodCost.STACK_FRAMES, number("frames"),
                 InclusiveCost.MOCK_CALLS, number("mock.calls")));
         if (allocatingRuns > 0) {
             Stream.of("sql.statements", "http.calls")

@@ -43,11 +43,12 @@ final class ShardsTest {
     /**
      * The cases of the table with several tests, except those whose tests share a background thread or an endpoint.
      * If a test without counts at the base is alone in its shard, that shard has lost the module, which never passes.
-     * A shard also asks for the old versions of edited tests that one run can do without.
+     * A shard also asks for the old versions of edited tests that one run can do without, and does not let a hot
+     * method trade one test against another.
      */
     static Stream<Arguments> cases() throws IOException {
         return VerdictTableTest.cases()
-                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint).*"))
+                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint|faster overall).*"))
                 .filter(each ->
                         !each.get()[1].toString().matches("(?=.*verdict=exit 0).*base=a\\b[^;]*(lost|overflows);.*"))
                 .filter(each -> !each.get()[1].toString().matches("(?=.*then runs=nothing).*m0=\\w+ edited.*"))
@@ -84,6 +85,21 @@ final class ShardsTest {
         assertThat(new Account(merged).acceptances())
                 .extracting(Acceptance::cause)
                 .containsExactly("Cart#m0");
+    }
+
+    @Test
+    void aShardDoesNotTradeBecauseAnotherMayOutweighItsSaving() throws Exception {
+        Map<String, String> script = Map.of(
+                "change", "m0+",
+                "hot", "m0",
+                "base", "a=100k m0=1000; b=100k m0=9000",
+                "now", "a=100k m0=1200; b=100k m0=8000");
+
+        assertThat(new ScriptedBuilds(folder, script).compare().exitCode()).isZero();
+        assertThat(new ScriptedBuilds(folder, script)
+                        .compare(Shard.parse("1/2"))
+                        .exitCode())
+                .isEqualTo(3);
     }
 
     @Test

@@ -45,7 +45,7 @@ final class HotBlameTest {
             """;
     private static final Pattern METHOD =
             Pattern.compile("void (\\w+)\\(.* // (\\d+|new)(?: \\(own (\\d+)\\))? -> (\\d+)");
-    private static final Pattern CALL = Pattern.compile("// (\\w+#\\S+) (\\d+)");
+    private static final Pattern CALL = Pattern.compile("// ([\\w.]+#\\S+) (\\d+)");
 
     @TempDir
     private Path folder;

@@ -4,6 +4,7 @@ import dev.postage.agent.library.LambdaOwners;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.GeneratedMethods;
 import dev.postage.report.cost.code.classes.MethodCode;
+import dev.postage.report.cost.code.classes.MethodDigester;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
@@ -130,6 +131,19 @@ public final class Edits {
     public boolean had(MethodKey method) {
         return saved.getOrDefault(method.className(), List.of()).stream()
                 .anyMatch(each -> each.name().equals(method.name()));
+    }
+
+    /** Whether the class of an edited method already allocated this type, and on at least as many lines as now. */
+    public boolean alreadyAllocated(EditedMethod method, String type) {
+        String owner = method.change().key().className();
+        String token = MethodDigester.tokenOfAllocation(type);
+        long before = saved.getOrDefault(SourceNames.stable(owner), List.of()).stream()
+                .mapToLong(each -> Collections.frequency(each.callTokens(), token))
+                .sum();
+        long now = classes.get(owner).methods().stream()
+                .mapToLong(each -> Collections.frequency(each.calls(), token))
+                .sum();
+        return before > 0 && now <= before;
     }
 
     public Renames renames() {

@@ -95,6 +95,11 @@ public final class MethodDigester extends MethodVisitor {
                 .token();
     }
 
+    /** The same for an allocation of the class with this binary name. */
+    public static String tokenOfAllocation(String className) {
+        return new Digest().name(className.replace('.', '/')).token();
+    }
+
     private static Digest callee(String owner, String name, String descriptor) {
         return new Digest().name(owner).name(name).name(descriptor);
     }

@@ -53,6 +53,7 @@ public final class HotSections {
                         .limit(1)
                         .forEach(cost -> addRow(table, method, cost, mark(method, cost), all)));
         Content others = table.rows().isEmpty() ? new Content() : new Content().add(table.withoutEmptyColumns());
+        others.items(Tone.PLAIN, notices(all));
         others.items(Tone.WARNING, excuses(all));
         // another shard's tests may well check them
         if (ShardResult.in(report).isEmpty()) {
@@ -125,9 +126,24 @@ public final class HotSections {
         if (cost.before().isEmpty()) {
             return Text.of("not compared").in(method.isUnchecked() ? Tone.WARNING : Tone.PLAIN);
         }
+        if (cost.notice().isPresent()) {
+            return Text.of("notice");
+        }
         return cost.rule().isEmpty()
                 ? Text.EMPTY
                 : Text.of(cost.varies() ? "varies" : "accepted").in(Tone.WARNING);
+    }
+
+    private static List<String> notices(List<HotMethod> all) {
+        return all.stream()
+                .flatMap(method -> method.costs().stream()
+                        .limit(1)
+                        .flatMap(cost -> cost.notice().stream()
+                                .map(reason -> nameAmong(all, method) + " has grown in "
+                                        + ShortNames.withoutPackage(cost.in())
+                                        + ". That passes without --strict, because "
+                                        + reason + ".")))
+                .toList();
     }
 
     private static List<String> excuses(List<HotMethod> methods) {
