@@ -10,6 +10,7 @@ import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.io.File;
 import java.util.List;
@@ -48,11 +49,13 @@ record UncheckedSupport(TestComparison tests, CountedSuites now, TestComparison.
 
     /** No test checks a static initialiser, but what it sets up decides what the methods cost. */
     private Set<String> uncheckedClasses() {
-        Stream<String> initialisers = result.methods().edits().changes().stream()
+        Stream<MethodKey> initialisers = result.methods().edits().changes().stream()
                 .map(CodeChange::key)
-                .filter(key -> key.name().equals("<clinit>"))
-                .map(key -> key.className());
-        return Stream.concat(initialisers, account.uncheckedMethods().stream().map(ChangedCode::className))
+                .filter(key -> key.name().equals("<clinit>"));
+        return Stream.concat(
+                        Stream.concat(initialisers, result.methods().withSameCost())
+                                .map(MethodKey::className),
+                        account.uncheckedMethods().stream().map(ChangedCode::className))
                 .map(SourceNames::stable)
                 .collect(Collectors.toSet());
     }

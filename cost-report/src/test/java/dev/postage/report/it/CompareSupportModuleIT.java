@@ -13,6 +13,17 @@ import org.junit.jupiter.api.io.TempDir;
 final class CompareSupportModuleIT {
     private static final String NOTE = "Only tests depend on server";
 
+    private static final String SERVER = "server/src/main/java/server/Till.java";
+
+    private static final String GUARDED = """
+            package server;
+            public class Till {
+                static Object kept;
+                public static void add() { add(true); }
+                static void add(boolean open) { for (int i = 0; open && i < %d; i++) kept = new int[4]; }
+            }
+            """;
+
     private static final String MODULE = """
             <project>
               <modelVersion>4.0.0</modelVersion>
@@ -40,6 +51,16 @@ final class CompareSupportModuleIT {
 
         assertThat(run.err()).contains("reusing the counts of main");
         assertThat(sentences(run.ends(3))).contains("100,000 -> 200,000", NOTE, "move it to a test-jar");
+    }
+
+    @Test
+    void failsGrowthInLinesThatTheModulesOwnTestsDoNotReach() throws Exception {
+        ShopProject shop = maven("Till.add(false);");
+        shop.write(SERVER, GUARDED.formatted(1_000));
+        shop.commit();
+        shop.write(SERVER, GUARDED.formatted(10_000));
+
+        assertThat(sentences(shop.compareIn("").ends(3))).contains("server.Till.add", NOTE);
     }
 
     @Test

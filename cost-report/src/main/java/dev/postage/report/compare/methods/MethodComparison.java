@@ -71,6 +71,14 @@ public final class MethodComparison {
                 .anyMatch(work -> compared ? work.compares(method) : work.all().containsKey(method));
     }
 
+    /** The edited methods that cost exactly as before in all compared work, which may have missed the edit. */
+    public Stream<MethodKey> withSameCost() {
+        return edits.methods().keySet().stream()
+                .filter(method -> hasCost(method, /* compared= */ true))
+                .filter(method ->
+                        workloads.stream().allMatch(work -> work.growth(method).instructions() == 0));
+    }
+
     /** The methods for the report, the most important first. The later commit must be checked out, with these modules. */
     public List<ChangedMethod> result(List<BuiltModule> modules, CommitOptions options) {
         if (modules.isEmpty() || edits.methods().isEmpty()) {
