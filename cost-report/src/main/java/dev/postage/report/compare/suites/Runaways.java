@@ -21,8 +21,10 @@ import java.util.stream.Collectors;
 record Runaways(SavedSuites base, Set<String> ownClasses) {
     private static final String OVERFLOWS = "overflows the stack";
     private static final String FILLS_HEAP = "runs out of memory";
+
+    /** The error itself, a cause, or one of the failures that {@code assertAll} has collected. */
     private static final Pattern ERROR =
-            Pattern.compile("(?m)^(?:Caused by: )?java\\.lang\\.(StackOverflow|OutOfMemory)Error");
+            Pattern.compile("(?m)^\\h*(?:Caused by: |Suppressed: )?java\\.lang\\.(StackOverflow|OutOfMemory)Error");
 
     /** Only a test's own timeout in JUnit or TestNG, since that of a socket is an ordinary failure. */
     private static final Pattern TIMEOUT = Pattern.compile("^\\S+\\.(TestTimedOutException|ThreadTimeoutException"
@@ -31,20 +33,21 @@ record Runaways(SavedSuites base, Set<String> ownClasses) {
     private static final Pattern FRAME = Pattern.compile("(?m)^\\s*at (?:\\S*/)?(\\S+\\.[^.(]+)\\(");
     private static final int MIN_FRAMES = 10;
 
-    /** The tests that failed in such a way, although they passed with their counts at the base. */
+    /** The tests that failed in such a way, although they passed with their counts at the base. Each is listed once. */
     Map<ReportedTest, RunawayTest> failedIn(BuildResult run) {
         Map<ReportedTest, RunawayTest> found = new LinkedHashMap<>();
         for (BuiltModule module : run.modules()) {
             for (BuildResult.Outcome outcome : run.outcomes()) {
                 ReportedTest test = new ReportedTest(module.name(), outcome.className(), outcome.name());
+                ReportedTest method = new ReportedTest(module.name(), test.className(), test.method());
                 if (outcome.status() == BuildResult.Status.FAILED
                         && outcome.module().equals(module.folder())
                         && endedAtBase(test)) {
                     problem(outcome.message())
                             .ifPresent(problem -> found.put(
-                                    test,
+                                    method,
                                     new RunawayTest(
-                                            test.label(),
+                                            method.label(),
                                             problem,
                                             problem.equals(OVERFLOWS)
                                                     ? recursing(outcome.message())

@@ -31,6 +31,7 @@ final class RunawaysTest {
     @CsvSource(delimiter = '|', textBlock = """
         java.lang.StackOverflowError                                             | overflows the stack
         a.Wrapper: no~Caused by: java.lang.StackOverflowError                    | overflows the stack
+        a.Failures: 1 failure~\tSuppressed: java.lang.StackOverflowError          | overflows the stack
         java.lang.OutOfMemoryError: Java heap space                              | runs out of memory
         org.junit.runners.model.TestTimedOutException: test timed out after 1 s  | times out
         java.util.concurrent.TimeoutException: runs() timed out after 1 second   | times out
@@ -51,6 +52,17 @@ final class RunawaysTest {
     void namesTheMethodOfTheMainCodeThatRecurses() throws Exception {
         assertThat(failed("a=1", OVERFLOW))
                 .containsExactly(new RunawayTest("A.runs", "overflows the stack", Optional.of("Cart.m5")));
+    }
+
+    @Test
+    void listsTheInvocationsOfATestUnderOneName() throws Exception {
+        CountedSuites base = count("a=1");
+
+        assertThat(new Runaways(SavedSuites.of(base), Set.of())
+                        .failedIn(run(base, "A", "runs(int)[2]", OVERFLOW, Map.of())))
+                .containsExactly(Map.entry(
+                        new ReportedTest("", "A", "runs"),
+                        new RunawayTest("A.runs", "overflows the stack", Optional.empty())));
     }
 
     @ParameterizedTest
