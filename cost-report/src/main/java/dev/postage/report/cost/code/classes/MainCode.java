@@ -31,6 +31,7 @@ public final class MainCode {
 
     private final ClassIndex index;
     private final Map<String, List<Method>> methods = new HashMap<>();
+    private final Map<String, List<Target>> functions = new HashMap<>();
 
     /**
      * A method with its class.
@@ -180,15 +181,43 @@ public final class MainCode {
 
     /**
      * The methods that a method may call, also through the interface of a library. An anonymous class that it creates
-     * is taken to run.
+     * is taken to run. So is a function that it may have been handed.
      */
     public Stream<Method> calleesOf(Method method) {
-        return method.targets()
+        return Stream.concat(method.targets(), functionsCalledBy(method))
                 .distinct()
                 .filter(target -> !target.owner.equals("java/lang/Object"))
                 .flatMap(target -> target.name.equals("<init>") && SourceNames.isAnonymous(target.owner)
                         ? methodsOf(target.owner).stream()
                         : declarations(target).stream());
+    }
+
+    /**
+     * The lambdas and method references behind its calls of interfaces. Those of an interface outside the project, such
+     * as {@code Function}, are too many, so they only count if an initialiser of the method's class creates them.
+     */
+    private Stream<Target> functionsCalledBy(Method method) {
+        return Stream.of(method.node.instructions.toArray())
+                .filter(each -> each.getOpcode() == Opcodes.INVOKEINTERFACE)
+                .map(call -> ((MethodInsnNode) call).owner)
+                .flatMap(type -> has(type)
+                        ? functions.computeIfAbsent(type, this::functionsOf).stream()
+                        : functionsOf(
+                                type,
+                                methodsOf(method.type.name).stream().filter(each -> each.node.name.startsWith("<"))));
+    }
+
+    private List<Target> functionsOf(String type) {
+        Stream<String> users = classes.keySet().stream().filter(name -> mentions(name, type));
+        return functionsOf(type, users.flatMap(name -> methodsOf(name).stream()))
+                .toList();
+    }
+
+    private static Stream<Target> functionsOf(String type, Stream<Method> creators) {
+        return creators.flatMap(creator -> Stream.of(creator.node.instructions.toArray()))
+                .filter(each ->
+                        each instanceof InvokeDynamicInsnNode function && function.desc.endsWith(")L" + type + ";"))
+                .flatMap(function -> Target.of(function).stream());
     }
 
     /** The methods that a method calls without an interface, and that nothing in the main code overrides. */

@@ -22,6 +22,15 @@ final class HotPathTest {
                     sink.take();
                     text.print();
                     pool.execute(this::flush);
+                    KEPT.run();
+                }
+                static final Runnable KEPT = () -> kept();
+                static void kept() {}
+                static class Elsewhere {
+                    Sink sink() { return Elsewhere::handed; }
+                    Runnable task() { return Elsewhere::unrelated; }
+                    static void handed() {}
+                    static void unrelated() {}
                 }
                 void quote() { escape(); }
                 static void escape() {}
@@ -37,7 +46,10 @@ final class HotPathTest {
         finder.add("Encoder#write");
         HotPath path = finder.paths().get(0);
 
-        assertThat(path.reach()).map(MethodKey::name).contains("take", "print", "flush");
+        assertThat(path.reach())
+                .map(MethodKey::name)
+                .contains("take", "print", "flush", "kept", "handed")
+                .doesNotContain("unrelated");
         assertThat(path.direct()).map(MethodKey::name).containsExactlyInAnyOrder("write", "quote", "escape");
     }
 }
