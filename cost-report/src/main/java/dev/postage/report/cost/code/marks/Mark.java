@@ -26,11 +26,15 @@ public record Mark(String path, String source, int position, Kind kind) {
 
     /** A POSIX extended expression that finds every line with a mark and few others, if case is ignored. */
     public static final String CLUE = "postage *:|(^|[/*#;])[^a-z\"]*postage[^a-z/]|p[a-z]{4,7}: ?(hot|ignore)"
-            + "|p[^ -~]o[^ -~]s[^ -~]t"; // UTF-16
+            + "|postage(hot|ignore)|(hot|ignore) *: *postage|p[^ -~]o[^ -~]s[^ -~]t"; // UTF-16
 
     /** A word that may be our name, and the next one. A closing quote or tag shows that a mark is only mentioned. */
     private static final Pattern WORDS = Pattern.compile("(?im)(?<start>^[\\h/*#;@]*+)?\\b(?<name>p[a-z]{4,7})"
             + "(?=(?<gap>[\\h:=_-]++|\\.)(?<word>[a-z]++(?:-\\w++)*+)(?![`'\"}<])(?<more>\\h++\\w)?)");
+
+    /** A comment with no other words than those of a mark, whatever its punctuation. */
+    private static final Pattern BARE =
+            Pattern.compile("(?i)\\W*+(postage\\W*+(hot|ignore)|(hot|ignore) *: *postage)\\W*+");
 
     private static final Pattern FOREIGN_COMMENT = Pattern.compile("(?m)(?://|/\\*|#|;;|^\\h*+\\*).*");
 
@@ -56,10 +60,14 @@ public record Mark(String path, String source, int position, Kind kind) {
                 : FOREIGN_COMMENT.matcher(source).results();
         List<Mark> marks = new ArrayList<>();
         comments.forEach(comment -> {
+            int known = marks.size();
             for (Matcher words = WORDS.matcher(comment.group()); words.find(); ) {
                 int line = lineStart(source, comment.start() + words.start());
                 kindOf(words)
                         .ifPresent(it -> marks.add(new Mark(path, source, line, readable ? it : Kind.OTHER_LANGUAGE)));
+            }
+            if (marks.size() == known && BARE.matcher(comment.group()).matches()) {
+                marks.add(new Mark(path, source, lineStart(source, comment.start()), Kind.MISSPELT));
             }
         });
         return marks;

@@ -40,6 +40,11 @@ final class MarksTest {
             // postage: hot-path                      | MISSPELT
             // postage:ignore-file                    | MISSPELT
             // postage:cold                           | MISSPELT
+            // postagehot                             | MISSPELT
+            // postage;ignore                         | MISSPELT
+            // postage: "hot"                         | MISSPELT
+            // `postage:hot`                          | MISSPELT
+            // hot:postage                            | MISSPELT
             // postgae:hot                            | MISSPELT
             // the entry point is postage:hot         | MISSPELT
             // runs once, postage:ignroe              | MISSPELT
@@ -59,6 +64,7 @@ final class MarksTest {
                 "// Postage ignores the weight",
                 "// there is no postage: ignore the weight",
                 "// postage-free",
+                "// ignore postage",
                 "// package: hot",
                 "// run mvn postage:check",
                 "/** Unlike {@code // postage:hot} or `postage:ignore`. */",
