@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -157,8 +158,11 @@ public final class TestedLines {
     private Sum lineOf(Entry call, MethodName method) {
         return lineOfCall.computeIfAbsent(call, key -> {
             SourceSite site = call.site.orElseThrow();
+            int number = site.line() == 0 && main.containsKey(call.method)
+                    ? numbersOf(main.get(call.method)).min().orElse(0)
+                    : site.line();
             Sum line = lines.computeIfAbsent(
-                    new Place(method.className(), method.name(), site.file(), site.line(), false), any -> new Sum());
+                    new Place(method.className(), method.name(), site.file(), number, false), any -> new Sum());
             line.calls.add(call);
             return line;
         });
@@ -166,17 +170,24 @@ public final class TestedLines {
 
     private Sum lineOf(MethodKey method) {
         MethodCode code = main.get(method);
-        int first = code.lines().isEmpty() ? 0 : code.lines().get(0).number();
         Sum sum = lines.computeIfAbsent(
                 new Place(
                         method.className(),
                         LineCollector.sourceName(method.name()),
                         code.sourceFile(),
-                        first,
-                        code.lines().size() > 1),
+                        numbersOf(code).min().orElse(0),
+                        numbersOf(code).count() > 1),
                 any -> new Sum());
         sum.method = Optional.of(SourceNames.stable(method));
         return sum;
+    }
+
+    /** Kotlin checks a function's arguments in instructions that have no line. */
+    private static IntStream numbersOf(MethodCode code) {
+        return code.lines().stream()
+                .mapToInt(MethodCode.SourceLine::number)
+                .filter(number -> number > 0)
+                .distinct();
     }
 
     /** All lines, the most expensive first. */

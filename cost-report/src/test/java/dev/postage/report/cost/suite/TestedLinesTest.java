@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TestedLinesTest {
     private final List<TestCost> tests = new ArrayList<>();
     private List<CompiledClass> classes = List.of();
+    private List<MethodCode.SourceLine> linesOfRun = List.of();
 
     @TempDir
     private Path folder;
@@ -149,6 +150,15 @@ final class TestedLinesTest {
     }
 
     @Test
+    void chargesACallWithoutALineToTheFirstLineOfItsMethod() throws IOException {
+        linesOfRun = List.of(new MethodCode.SourceLine(0, "", Set.of()), new MethodCode.SourceLine(7, "", Set.of()));
+        SourceSite check = new SourceSite("Till.java", 0, "", "kotlin.jvm.internal.Intrinsics#checkNotNullParameter");
+        test(new InclusiveCost(new MethodName("Till", "run", check.appendTo("(I)V")), 1, 30, 0, Map.of()));
+
+        assertThat(count("", 1).lines()).map(line -> line.cost().position()).containsExactly("Till.run(Till.java:7)");
+    }
+
+    @Test
     void doesNotCallALambdaAStaticInitialiser() throws IOException {
         test(call("<clinit>", 50, 5000));
         assertThat(count("", 1).lines().get(0).cost().position()).isEqualTo("Till.lambda$static(Till.java:1)");
@@ -194,7 +204,7 @@ final class TestedLinesTest {
         ProjectFiles files = new ProjectFiles(classes, classes, Map.of(), Set.of(), MainResources.UNKNOWN);
         MethodKey key = new MethodKey("Till", "run", "(I)V");
         MethodCode run =
-                new MethodCode(key, "Till.java", false, "", List.of(), Set.of(), Set.of(), false, Optional.empty());
+                new MethodCode(key, "Till.java", false, "", linesOfRun, Set.of(), Set.of(), false, Optional.empty());
         ProjectCode code = new ProjectCode(List.of(run), Map.of(), Map.of(), files);
         return new TestedLines(new SuiteCost(
                 jvms,
