@@ -7,20 +7,27 @@ import dev.postage.report.document.TestSuite;
 import dev.postage.report.verdict.LargeGrowth;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats the changes in the code that explain the growth of a suite's tests. The results must be escaped before they are printed. */
 public final class CauseFormatter {
     private final Map<String, RowKind> kinds = new HashMap<>();
+    private final Set<String> setUps = new HashSet<>();
 
     /** @param suites those that the tests of the causes belong to */
     public CauseFormatter(List<TestSuite> suites) {
-        suites.stream()
-                .flatMap(suite -> suite.tests().stream())
-                .forEach(row -> row.request().ifPresent(request -> kinds.put(row.name(), request.kind())));
+        suites.stream().flatMap(suite -> suite.tests().stream()).forEach(row -> {
+            row.request().ifPresent(request -> kinds.put(row.name(), request.kind()));
+            row.setUp().ifPresent(any -> setUps.add(row.name()));
+        });
     }
 
     /** As in a stack trace, which IDEs and terminals turn into a link. */
@@ -47,15 +54,32 @@ public final class CauseFormatter {
                         : "the " + kinds.get(row.name()).name().toLowerCase(Locale.ROOT) + " " + row.name());
     }
 
-    private static String tests(TestSuite.Cause cause) {
-        int tests = cause.tests().size();
+    private String tests(TestSuite.Cause cause) {
+        Stream<RowKind> rows =
+                cause.tests().stream().map(row -> setUps.contains(row.name()) ? RowKind.SET_UP : RowKind.TEST);
         // no test is seen to run a declaration, a resource or a static initialiser
         boolean indirect = cause.indirect().isPresent()
                 || cause.code().kind() == CodeChange.Kind.DECLARATION
                 || cause.code().kind() == CodeChange.Kind.RESOURCE
                 || cause.code().method().equals(Optional.of("<clinit>"));
-        return PlainText.counted(tests, "test") + " that "
-                + (indirect ? "may depend on it" : tests == 1 ? "uses it" : "use it");
+        return counted(rows) + " that "
+                + (indirect ? "may depend on it" : cause.tests().size() == 1 ? "uses it" : "use it");
+    }
+
+    /** Such as {@code 2 tests and 1 set-up method}; {@code 0 tests} if there are no rows. */
+    public static String counted(Stream<RowKind> rows) {
+        Map<RowKind, Long> counts =
+                rows.collect(Collectors.groupingBy(kind -> kind, TreeMap::new, Collectors.counting()));
+        return counts.isEmpty()
+                ? "0 tests"
+                : PlainText.enumerated(counts.entrySet().stream()
+                        .map(kind -> PlainText.counted(kind.getValue(), noun(kind.getKey())))
+                        .toList());
+    }
+
+    /** What reports call such a row, in the singular. */
+    public static String noun(RowKind kind) {
+        return kind == RowKind.SET_UP ? "set-up method" : kind.name().toLowerCase(Locale.ROOT);
     }
 
     private static String verb(ChangedCode code) {

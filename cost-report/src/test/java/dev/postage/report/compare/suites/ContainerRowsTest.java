@@ -6,6 +6,8 @@ import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
@@ -39,6 +41,17 @@ final class ContainerRowsTest {
         assertThat(check(BASE, BASE, 10).reported())
                 .map(row -> row.cost().method().name())
                 .containsExactly("given -- a");
+    }
+
+    @Test
+    void theTableOfSuitesDoesNotCountAGrownSetUpAsATest() throws Exception {
+        ReportDocument report = new ScriptedBuilds(
+                        folder, Map.of("name", "app", "change", "m0+", "base", BASE, "now", GROWN))
+                .beside(new ScriptedBuilds(folder, Map.of("name", "lib", "base", "b=1k", "now", "b=1k")))
+                .compare();
+
+        assertThat(TerminalReport.render(report, false, new Verbosity(true, true)))
+                .containsPattern("app +1 +1 test and 1 set-up method: 1 pass, 1 fail");
     }
 
     @Test

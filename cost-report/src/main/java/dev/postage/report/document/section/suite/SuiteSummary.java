@@ -10,17 +10,14 @@ import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.document.text.Numbers;
-import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.VerdictFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 
 /** Counts the tests of one or more suites by their verdicts. */
 public final class SuiteSummary {
@@ -32,8 +29,13 @@ public final class SuiteSummary {
         table.header().text("suite").numbers("tests").text("verdict");
         suites.forEach(suite -> table.row()
                 .add(Cell.code(suite.label().orElse("")))
-                .numbers(Numbers.whole(suite.tests().size()))
-                .text(verdict(List.of(suite))));
+                .numbers(Numbers.whole(suite.tests().stream()
+                        .filter(row -> row.kind() != RowKind.SET_UP)
+                        .count()))
+                .text(
+                        suite.tests().stream().anyMatch(row -> row.kind() == RowKind.SET_UP)
+                                ? of(List.of(suite))
+                                : verdict(List.of(suite))));
         return (suites.size() > 1 ? new Content().gap().add(table) : new Content())
                 .toSection("Test suites", Tone.STRONG, prominence);
     }
@@ -45,14 +47,8 @@ public final class SuiteSummary {
     }
 
     private static String subject(List<TestSuite> suites) {
-        Map<RowKind, Long> rows = suites.stream()
-                .flatMap(suite -> suite.tests().stream())
-                .collect(Collectors.groupingBy(TestSuite.Test::kind, TreeMap::new, Collectors.counting()));
-        return rows.isEmpty()
-                ? "0 tests"
-                : PlainText.enumerated(rows.entrySet().stream()
-                        .map(kind -> PlainText.counted(kind.getValue(), SuiteTables.noun(kind.getKey())))
-                        .toList());
+        return CauseFormatter.counted(
+                suites.stream().flatMap(suite -> suite.tests().stream()).map(TestSuite.Test::kind));
     }
 
     private static String verdict(List<TestSuite> suites) {

@@ -15,6 +15,7 @@ import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.table.Cells;
 import dev.postage.report.document.section.table.LimitSections;
+import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.FormattedLimitCheck;
 import dev.postage.report.document.text.LimitFormatter;
 import dev.postage.report.document.text.Numbers;
@@ -27,7 +28,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -97,11 +97,7 @@ final class SuiteTables {
 
     /** The heading of a column of names: {@code test or endpoint}. */
     static String heading(Stream<RowKind> kinds) {
-        return kinds.distinct().sorted().map(SuiteTables::noun).collect(Collectors.joining(" or "));
-    }
-
-    static String noun(RowKind kind) {
-        return kind == RowKind.SET_UP ? "set-up method" : kind.name().toLowerCase(Locale.ROOT);
+        return kinds.distinct().sorted().map(CauseFormatter::noun).collect(Collectors.joining(" or "));
     }
 
     String measuredIn() {
