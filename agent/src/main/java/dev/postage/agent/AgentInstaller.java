@@ -14,6 +14,7 @@ import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostageReads;
 import dev.postage.agent.boot.PostageRequests;
+import dev.postage.agent.boot.PostageSeeds;
 import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageTree;
@@ -49,6 +50,7 @@ import dev.postage.agent.instrument.plan.DeliveryPoints;
 import dev.postage.agent.instrument.plan.TestMethods;
 import dev.postage.agent.library.JdkRelease;
 import dev.postage.agent.library.LibraryCheck;
+import dev.postage.agent.library.SeedVisitor;
 import dev.postage.agent.library.handler.WatchedCode;
 import dev.postage.agent.library.request.Hooks;
 import dev.postage.agent.library.request.RowsVersion;
@@ -60,6 +62,7 @@ import dev.postage.agent.repeats.RepeatWatcher;
 import dev.postage.agent.runtime.AgentHooks;
 import dev.postage.agent.runtime.CountingTransformer;
 import dev.postage.agent.runtime.RuntimeTypeRegistry;
+import dev.postage.agent.runtime.SeedTransformer;
 import dev.postage.agent.runtime.SharedJvm;
 import dev.postage.agent.runtime.ShutdownHook;
 import dev.postage.agent.runtime.TimeoutTransformer;
@@ -80,7 +83,9 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.misc.VM;
 
@@ -251,6 +256,13 @@ final class AgentInstaller {
         FindOpsLambdas.recreate();
         if (options.longTimeouts()) {
             instrumentation.addTransformer(new TimeoutTransformer(), true);
+        }
+        if (options.fixedSeeds()) {
+            PostageSeeds.on = true;
+            // a transformer cannot load its own classes while the JVM defines another
+            Class.forName(SeedVisitor.class.getName());
+            instrumentation.addTransformer(new SeedTransformer(), true);
+            LoadedClasses.retransform(instrumentation, List.of(Random.class, ThreadLocalRandom.class));
         }
         if (options.held()) {
             awaitTurn();

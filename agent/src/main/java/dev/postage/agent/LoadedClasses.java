@@ -72,7 +72,7 @@ final class LoadedClasses {
         }
     }
 
-    private static void retransform(Instrumentation instrumentation, List<Class<?>> loaded)
+    static void retransform(Instrumentation instrumentation, List<Class<?>> loaded)
             throws ReflectiveOperationException {
         try {
             instrumentation.retransformClasses(loaded.toArray(new Class<?>[0]));

@@ -140,6 +140,9 @@ public final class PostageThread extends PostageLock {
     /** A number derived from the thread's name and its order among threads of that name; 0 until it is needed. */
     int nameSeed;
 
+    /** Its position in each sequence of {@link PostageSeeds}; null until it runs a test. */
+    long[] seeds;
+
     /** How many thread-local variables it has made. */
     int threadLocalsCreated;
 

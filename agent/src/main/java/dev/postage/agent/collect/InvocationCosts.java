@@ -4,6 +4,7 @@ import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageRequests;
+import dev.postage.agent.boot.PostageSeeds;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageSuspendCall;
 import dev.postage.agent.boot.PostageTest;
@@ -135,6 +136,9 @@ public final class InvocationCosts {
     private void enters(PostageThread state, int classNumber, InvocationStatistics point, PostageSuspendCall call) {
         if (point.kind == ServiceCounts.Kind.TEST && call == null) {
             background.excludeThread(state);
+        }
+        if (PostageSeeds.on && point.kind == ServiceCounts.Kind.TEST && (call == null || call.cost == null)) {
+            PostageSeeds.restart(state, point.nextSeed());
         }
         if (requests.isPresent() && requests.get().entersPoint(state, point, call != null)) {
             return;

@@ -72,6 +72,7 @@ public final class BootClasses {
         lazy("PostageAgentOverhead"),
         lazy("PostageDeliveries"),
         early("PostageInvocations"),
+        early("PostageSeeds"),
         early("PostageUncounted"),
         early("PostagePaths"),
         lazy("PostageType"),

@@ -19,6 +19,7 @@ public final class InvocationStatistics {
     private MethodName method;
     private long runs;
     private long thrown;
+    private int seededRuns;
     private volatile boolean advised;
     private InvocationCost first;
     private InvocationCost later;
@@ -58,6 +59,11 @@ public final class InvocationStatistics {
 
     synchronized long runs() {
         return runs;
+    }
+
+    /** The seed for a run that begins, from the test's name and the number of that run. */
+    public synchronized long nextSeed() {
+        return ((31L * className.hashCode() + sourceName.hashCode()) << Integer.SIZE) + seededRuns++;
     }
 
     int width() {

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs some tests of the base on either version of the main code. Every run after the first of each commit goes through
- * it. Not thread-safe.
+ * Runs some tests of the base on either version of the main code, with fixed seeds. Every run after the first of each
+ * commit goes through it. Not thread-safe.
  */
 final class Experiment {
     /** A test that both build tools can select by its name. */
@@ -61,13 +61,17 @@ final class Experiment {
 
     /** @param modules the verdicts on the working tree's first run */
     Experiment(SuiteCounter base, SuiteCounter now, SuiteComparison comparison, List<ModuleVerdict> modules) {
-        this.base = base;
-        this.now = now;
+        this.base = seeded(base);
+        this.now = seeded(now);
         this.comparison = comparison;
         this.before = comparison.before();
         this.first = comparison.now();
         this.edits = comparison.edits();
         this.modules = modules;
+    }
+
+    private static SuiteCounter seeded(SuiteCounter side) {
+        return new SuiteCounter(side.builds(), side.commit(), side.agent().with("seeds=fixed"));
     }
 
     /** Whether the base's class files of a module's tests may run on the new code. */
