@@ -123,8 +123,12 @@ final class GrowthShares {
         if (caller.isLibrary() || callee.isLibrary() || caller.instructions() <= callee.instructions()) {
             return 0;
         }
+        // a method's bytes leave out the fields of its objects, so it can have all the growth and show less
+        double whole = metric == Metric.BYTES && 2 * added(caller) > (1 + NOTABLE) * growth
+                ? Math.min(growth, added(caller))
+                : growth;
         boolean sameGrowth =
-                Stream.of(caller, callee).allMatch(cost -> Math.abs(added(cost) - growth) < NOTABLE * growth);
+                Stream.of(caller, callee).allMatch(cost -> Math.abs(added(cost) - whole) < NOTABLE * whole);
         double overlap = (double) Math.max(
                 caller.now().spentIn(callee.change().key()),
                 caller.instructions() + callee.instructions() - rowInstructions);
