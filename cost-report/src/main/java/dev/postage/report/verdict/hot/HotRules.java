@@ -163,6 +163,7 @@ public final class HotRules {
         LimitProfile profile = sample.dependsOnTiming() ? LimitProfile.SUITE : LimitProfile.SUITE_REPEATABLE;
         double small = growth.small().total().doubleValue();
         return !growth.strict
+                && share > 0
                 && Limit.of(DefaultLimit.of(profile, List.of(growth.metric()))).stream()
                         .map(limit -> sample.check(limit).allowed().orElseThrow())
                         .map(wide -> small + share * (wide.total().doubleValue() - small))
