@@ -9,6 +9,7 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.SideMeter;
+import dev.postage.report.compare.suites.ChangedFiles;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
@@ -86,8 +87,9 @@ public record BranchComparison(
         accepting.warnings().forEach(meter.engines()::note);
         SuiteCache cache = new SuiteCache(repository, environment, meter.engines()::note);
         Checkout checkout = new Checkout(repository, folder, options, cleanup, steps);
-        CommitComparison comparison =
-                new CommitComparison(new TestComparison(checkout, base, now, options, cache, folder), findings);
+        ChangedFiles changes = new ChangedFiles(repository.changedFiles(base.hash(), now.hash()));
+        CommitComparison comparison = new CommitComparison(
+                new TestComparison(checkout, base, now, changes, options, cache, folder), findings);
         if (options.shard().isPresent()) {
             ShardResult.Request request = Shards.request(repository, base, now, options);
             findings.settleWith(report -> comparison.settleShard(withNotes(chosen.notes(), report), request));

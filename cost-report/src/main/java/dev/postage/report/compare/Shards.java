@@ -122,7 +122,8 @@ public final class Shards {
                         .filter(module -> !countedAtBase.contains(module))
                         .distinct()
                         .toList(),
-                List.copyOf(findings.modulesWithSuspects()));
+                List.copyOf(findings.modulesWithSuspects()),
+                List.copyOf(findings.uncountableModules()));
     }
 
     /** What a shard leaves behind if it never gets to its report. It cannot be merged into a pass. */

@@ -14,6 +14,7 @@ import dev.postage.report.compare.methods.GeneratedFiles;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.methods.QueryComparison;
 import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.suites.ChangedFiles;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.HotPaths;
 import dev.postage.report.compare.suites.MovedTests;
@@ -52,7 +53,13 @@ import java.util.stream.Stream;
  * @param folder for files of this measurement alone
  */
 record TestComparison(
-        Checkout checkout, Commit base, Commit now, CommitOptions options, SuiteCache cache, Path folder) {
+        Checkout checkout,
+        Commit base,
+        Commit now,
+        ChangedFiles changes,
+        CommitOptions options,
+        SuiteCache cache,
+        Path folder) {
 
     /** @param methods what the changed methods cost in the tests */
     record Result(MethodComparison methods, SavedSuites base) {}
@@ -99,7 +106,9 @@ record TestComparison(
         save(now, suites);
         HotMarks marks = new HotMarks(checkout.repository(), now, suites, options.hot());
         Optional<SavedSuites> cached = cachedBase(suites);
-        Optional<CountedSuites> counted = cached.isPresent() ? Optional.empty() : Optional.of(count(base));
+        Optional<CountedSuites> counted = cached.isPresent()
+                ? Optional.empty()
+                : Optional.of(counter(base, checkout).countBase(options.shard().isPresent(), changes));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
         boolean countsAgain = addGeneratedFiles(before, suites, findings) || checkout.movedToNewerJdk();
         return judge(new MovedTests(before, suites), counted, countsAgain ? count(now) : suites, marks, findings);
@@ -139,6 +148,7 @@ record TestComparison(
                         new HotPaths(
                                 marks.withThoseOf(base, before, methods.edits(), findings.notes()),
                                 hasOtherLibraries()),
+                        changes,
                         checkout.unchangedFileNames(base, now),
                         options.limits(),
                         options.strict(),
@@ -232,8 +242,10 @@ record TestComparison(
         return folder.resolve("changed-files");
     }
 
-    /** A base that was not built is assumed to use the libraries of the working tree. */
+    /** A base has the libraries of the working tree if it was not built, or if only tests and documents differ. */
     Map<String, List<Jar>> libraries(Commit commit) {
-        return checkout.libraries(commit).or(() -> checkout.libraries(now)).orElseThrow();
+        return checkout.libraries(changes.areTestsOrDocuments() ? now : commit)
+                .or(() -> checkout.libraries(now))
+                .orElseThrow();
     }
 }

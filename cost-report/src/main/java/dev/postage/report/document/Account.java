@@ -50,13 +50,16 @@ public record Account(ReportDocument report) {
 
     /** Returns the report with the exit code that an {@link ExitPolicy} gives it for what it has checked. */
     public ReportDocument settled(boolean allChanges) {
-        boolean otherLibraries =
-                report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent();
+        // a jar's label may also have its group or classifier
+        Set<String> changedLibraries = report.upgrade().stream()
+                .flatMap(upgrade -> upgrade.jars().stream())
+                .flatMap(jar -> Stream.of(jar.artifact().split(":", -1)))
+                .collect(Collectors.toSet());
         ExitPolicy policy = new ExitPolicy(
                 allChanges,
                 !uncheckedModules().isEmpty(),
                 missingTests(),
-                otherLibraries,
+                changedLibraries,
                 checkedNothing(),
                 uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()),
                 Finding.in(report).stream().anyMatch(Finding::lacksCheck));
@@ -80,6 +83,11 @@ public record Account(ReportDocument report) {
     /** The same report of one suite, in which these tests are missing. */
     public ReportDocument lacking(MissingTests tests) {
         return map(own -> own.lacking(own.uncheckedModules(), Optional.of(tests)));
+    }
+
+    /** The same report of one suite, for a change that cannot affect the product. It may then have only new tests. */
+    public ReportDocument needingNoCheck() {
+        return ShardModules.allowingNewTests(map(Checked::asConclusive));
     }
 
     ReportDocument map(UnaryOperator<Checked> change) {

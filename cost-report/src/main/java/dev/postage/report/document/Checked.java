@@ -173,6 +173,22 @@ public record Checked(
                 runawayTests);
     }
 
+    Checked asConclusive() {
+        return new Checked(
+                true,
+                notChecked,
+                absent,
+                changedMethods,
+                outside,
+                required,
+                incomplete,
+                acceptances,
+                uncheckedModules,
+                missingTests,
+                gapRules,
+                runawayTests);
+    }
+
     Checked withRunawayTests(List<RunawayTest> tests) {
         return new Checked(
                 conclusive,

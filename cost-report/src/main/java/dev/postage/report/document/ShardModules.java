@@ -50,7 +50,7 @@ public final class ShardModules {
 
     /** The joined reports with the modules that they lack. */
     public ReportDocument addGapsTo(ReportDocument joined) {
-        return new Account(joined).lacking(policy.uncheckedModules());
+        return new Account(joined).lacking(policy.lackingModules());
     }
 
     /** The joined reports with their final exit code. All other decisions must have been made. */
@@ -85,7 +85,8 @@ public final class ShardModules {
             return Optional.of(" has a test that costs more, and only another shard ran the changed library or code"
                     + " that may explain it. Run postage compare without --shard to decide.");
         }
-        return Optional.of(" has only new tests, in all shards.").filter(any -> module.hasReplacedAllTests());
+        return Optional.of(" has only new tests, in all shards. Run postage compare without --shard to decide.")
+                .filter(any -> module.hasReplacedAllTests());
     }
 
     private String lossOf(String module) {
@@ -95,11 +96,14 @@ public final class ShardModules {
                 .collect(Collectors.joining(
                         ", ",
                         " lacks counts in ",
-                        ", so its other tests cannot pass either. Run that job again, or exclude tests that can never"
-                                + " be counted."));
+                        ", so its other tests cannot pass either. Run that job again, or run postage compare"
+                                + " without --shard."));
     }
 
     private static Set<State> statesOf(String module, ReportDocument report) {
+        if (gapsOf(report).get(State.UNCOUNTABLE).contains(module)) {
+            return Set.of(State.UNCOUNTABLE);
+        }
         Stream<State> ofSuite =
                 report.suites().stream().filter(suite -> isOf(module, suite)).flatMap(ShardModules::statesOf);
         Stream<State> ofGaps = gapsOf(report).entrySet().stream()
@@ -137,7 +141,9 @@ public final class ShardModules {
                 State.FAILING_AT_BASE,
                 gaps.failingAtBase(),
                 State.RAN_SUSPECT,
-                gaps.withSuspects()));
+                gaps.withSuspects(),
+                State.UNCOUNTABLE,
+                gaps.uncountableModules()));
     }
 
     private static boolean isOf(String module, TestSuite suite) {

@@ -23,6 +23,7 @@ public record ShardResult(
      * @param countedAtBase the modules in which it counted tests at the earlier commit
      * @param failingAtBase those in which all its tests failed there
      * @param withSuspects those in which it ran a change that may explain the growth of any test, such as a library
+     * @param uncountableModules the unchecked modules in which its tests pass, but can never be counted
      */
     public record Gaps(
             List<String> unmatchedLimits,
@@ -31,7 +32,8 @@ public record ShardResult(
             List<String> failingModules,
             @OmittedIfEmpty List<String> countedAtBase,
             @OmittedIfEmpty List<String> failingAtBase,
-            @OmittedIfEmpty List<String> withSuspects) {}
+            @OmittedIfEmpty List<String> withSuspects,
+            @OmittedIfEmpty List<String> uncountableModules) {}
 
     /**
      * What all shards of a comparison have in common.

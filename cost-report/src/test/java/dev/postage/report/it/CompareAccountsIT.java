@@ -80,6 +80,16 @@ final class CompareAccountsIT {
                 .doesNotContain("did not run", "new", "not in the baseline");
     }
 
+    @Test
+    void passesABranchThatOnlyRepairsATestWhichDidNotCompile() throws Exception {
+        shop.build(/* maven= */ true, "");
+        test("TillTest", "Till.ad();");
+        shop.commit();
+        test("TillTest", "Till.add();");
+
+        assertThat(shop.compareIn(".").ends(0).out()).containsPattern("NOT CHECKED: .* does not build");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void leavesABuildFolderOutsideTheRepositoryAlone(boolean maven) throws Exception {

@@ -35,6 +35,7 @@ public final class Findings {
     private final List<String> notes = new ArrayList<>();
     private final List<String> background = new ArrayList<>();
     private final Set<String> uncheckedModules = new TreeSet<>();
+    private final Set<String> uncountableModules = new TreeSet<>();
     private final Set<String> modulesWithSuspects = new TreeSet<>();
     private final List<String> overBudget = new ArrayList<>();
     private final List<String> unfinished = new ArrayList<>();
@@ -88,7 +89,7 @@ public final class Findings {
     /** Forgets what the tests have shown, before they are compared again. No other part may have begun. */
     public void clear() {
         reports.clear();
-        Stream.of(notes, background, uncheckedModules, modulesWithSuspects, inCode, runawayTests)
+        Stream.of(notes, background, uncheckedModules, uncountableModules, modulesWithSuspects, inCode, runawayTests)
                 .forEach(Collection::clear);
     }
 
@@ -110,6 +111,11 @@ public final class Findings {
     /** The modules whose tests were not all counted on both sides, to which callers add. */
     public Set<String> uncheckedModules() {
         return uncheckedModules;
+    }
+
+    /** The unchecked modules whose tests can never be counted, to which callers add. */
+    public Set<String> uncountableModules() {
+        return uncountableModules;
     }
 
     /** The modules whose tests ran a change that may explain the growth of any of them, to which callers add. */

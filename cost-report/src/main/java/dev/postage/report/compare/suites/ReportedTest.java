@@ -28,6 +28,11 @@ public record ReportedTest(String module, String className, String name) {
         return new ReportedTest(module, className, "");
     }
 
+    /** Stands for all runs of its method. */
+    ReportedTest anyRun() {
+        return new ReportedTest(module, className, method());
+    }
+
     /** Its name without arguments or the number of an invocation. */
     String method() {
         return name.replaceFirst("(?s)\\s*[(\\[{].*", "");

@@ -14,7 +14,6 @@ import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.Report;
-import dev.postage.report.verdict.account.MissingTests;
 import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.BaseCommit;
 import java.io.IOException;
@@ -43,6 +42,7 @@ public record SuiteComparison(
         MovedTests moved,
         Edits edits,
         HotPaths hot,
+        ChangedFiles files,
         Set<String> unchangedFiles,
         List<String> limits,
         boolean strict,
@@ -66,32 +66,16 @@ public record SuiteComparison(
         OpenQuestions.Settled settled = new OpenQuestions(
                         this, first, new Experiment(earlier, later, this, first), failures.isEmpty())
                 .settle(findings);
-        withChangedMethods(settled.verdicts())
-                .forEach((module, verdict) -> findings.put(label(module), report(module, verdict)));
+        Map<String, JudgedSuite> verdicts = withChangedMethods(settled.verdicts());
+        UncountedTests uncounted = new UncountedTests(this, verdicts.values());
+        boolean sameProduct = files.areTestsOrDocuments() && edits.changes().isEmpty();
+        verdicts.forEach((module, verdict) -> {
+            ReportDocument report = uncounted.report(module, verdict);
+            findings.put(label(module), sameProduct ? new Account(report).needingNoCheck() : report);
+        });
+        findings.uncountableModules().addAll(uncounted.uncountableModules());
         failures.forEach(findings::put);
         return settled.workloads();
-    }
-
-    private ReportDocument report(String module, JudgedSuite verdict) {
-        List<ReportedTest> missing = Stream.concat(now.missing().stream(), before.missing().stream())
-                .filter(test -> test.module().equals(module))
-                .toList();
-        if (missing.isEmpty()) {
-            return ReportDocument.of(verdict, false);
-        }
-        JudgedSuite accounted =
-                MissingTests.accountFor(row -> missing.stream().anyMatch(test -> test.includes(module, row)), verdict);
-        boolean lostJvm = !verdict.cost().unfinishedFiles().isEmpty()
-                || now.missing().stream().anyMatch(test -> test.module().equals(module) && test.isWholeClass());
-        boolean leftOutAtBoth = !lostJvm
-                && missing.stream()
-                        .allMatch(test -> before.missing().contains(test)
-                                && verdict.cost().leftOut().keySet().stream()
-                                        .anyMatch(row -> test.isRunOf(module, row)));
-        List<String> names =
-                missing.stream().map(ReportedTest::label).distinct().sorted().toList();
-        MissingTests tests = MissingTests.of(names, accounted, edits.changes(), lostJvm, leftOutAtBoth);
-        return new Account(ReportDocument.of(accounted, false)).lacking(tests);
     }
 
     /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */

@@ -52,6 +52,23 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
 
     /** The same. A shard may have got only tests that cannot be counted, which is no error if a module finishes. */
     public CountedSuites count(boolean inShard) throws LaunchException, IOException, InterruptedException {
+        return requireTests(countWhatRuns(inShard), inShard, "");
+    }
+
+    /** The same for the base. It may be broken if the change cannot affect the product, and so needs no check. */
+    public CountedSuites countBase(boolean inShard, ChangedFiles files)
+            throws LaunchException, IOException, InterruptedException {
+        CountedSuites counted = countWhatRuns(inShard);
+        return files.areTestsOrDocuments()
+                ? counted
+                : requireTests(
+                        counted,
+                        inShard,
+                        ". To check your change, compare it with the last commit"
+                                + " that works, as in 'postage compare " + commit.hash() + "~1'");
+    }
+
+    private CountedSuites countWhatRuns(boolean inShard) throws LaunchException, IOException, InterruptedException {
         BuildResult first = builds.run(
                 "testing",
                 commit,
@@ -75,9 +92,6 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
                     .removeIf(module -> !first.failures().containsKey(module)
                             && outcomes.passed().stream()
                                     .noneMatch(test -> test.module().equals(module)));
-        }
-        if (!inShard || first.finished().isEmpty()) {
-            requireTests(counts, first);
         }
         List<ReportedTest> spoilt = counts.find(Reconciliation::withFailedAttempts);
         counts.drop(spoilt);
@@ -111,11 +125,15 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
         return recounted;
     }
 
-    private void requireTests(ModuleSuites counts, BuildResult first) throws LaunchException {
-        if (counts.suites().isEmpty() && !counts.troubles().isEmpty()) {
-            String module = counts.troubles().keySet().iterator().next();
-            throw builds.failure(counts.troubles().get(module).describe(module, commit.name()), first);
+    private CountedSuites requireTests(CountedSuites counted, boolean inShard, String remedy) throws LaunchException {
+        if ((!inShard || counted.build().finished().isEmpty())
+                && counted.suites().isEmpty()
+                && !counted.troubles().isEmpty()) {
+            String module = counted.troubles().keySet().iterator().next();
+            throw builds.failure(
+                    counted.troubles().get(module).describe(module, commit.name()) + remedy, counted.build());
         }
+        return counted;
     }
 
     /**

@@ -57,8 +57,9 @@ public record TestOutcomes(
         return ran().filter(test -> test.module().equals(module))
                 .findFirst()
                 .map(test -> passed.contains(test)
-                        ? "has tests that ran but were not counted, such as " + test.className()
-                                + ". The agent does not know their test framework"
+                        ? Trouble.UNCOUNTABLE + ", such as " + test.className()
+                                + ". The agent does not know their test framework, so add a test in JUnit, TestNG, Spock"
+                                + " or Kotest"
                         : "has no test that passes. " + test.className() + " fails with " + failures.get(test));
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
  * @param fails whether the build fails without the agent too
  */
 record Trouble(String problem, boolean fails) {
+    static final String UNCOUNTABLE = "has tests that ran but were not counted";
 
     /** @param withoutAgent whether a test JVM also breaks down when it is not counted */
     static Trouble of(BuildResult.Failure failure, boolean withoutAgent) {
@@ -24,6 +25,11 @@ record Trouble(String problem, boolean fails) {
 
     static Trouble ofCounts(IOException e) {
         return new Trouble("has counts that cannot be used: " + e.getMessage(), false);
+    }
+
+    /** Whether its tests pass, but the agent recognises none of them. */
+    boolean isUncountable() {
+        return problem.startsWith(UNCOUNTABLE);
     }
 
     String describe(String module, String commit) {

@@ -21,6 +21,7 @@ import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Unchecked;
+import dev.postage.report.verdict.account.ExitPolicy;
 import dev.postage.report.verdict.account.MissingTests;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,16 +49,16 @@ final class AccountNotes {
         if (account.checkedNothing()
                 && report.suites().stream()
                         .anyMatch(suite -> !suite.checked().notChecked().isEmpty())) {
-            notes.add("NOTHING WAS CHECKED, because every test is " + reasons(report) + ".");
+            notes.add("NOTHING WAS CHECKED, because every test is " + reasons(report) + "."
+                    + (report.upgrade().isPresent()
+                            ? " Merge new or repaired tests first, from a branch of their own."
+                            : ""));
         }
         notes.addAll(editedGrowth(report));
         List<String> missing = missingTests(report);
         if (!missing.isEmpty()) {
             notes.add("Passed, but NOT CHECKED, because counts are missing on one side or both: "
-                    + PlainText.abridged(missing, "; ", MAX_NAMED, "test") + "."
-                    + (account.missingTests().stream().anyMatch(MissingTests::mayHaveRunChange)
-                            ? " Changed code may have run there. Exclude tests that can never be counted."
-                            : ""));
+                    + PlainText.abridged(missing, "; ", MAX_NAMED, "test") + "." + remedy(report));
         }
         // another shard's tests may well check those methods
         if (ShardResult.in(report).isEmpty()) {
@@ -69,6 +70,17 @@ final class AccountNotes {
                     + ". To measure every benchmark, add --all-benchmarks.");
         }
         return notes;
+    }
+
+    private static String remedy(ReportDocument report) {
+        if (report.suites().stream()
+                .anyMatch(suite -> suite.checked().gapRules().contains(ExitPolicy.UNCOUNTABLE_TESTS.name()))) {
+            return " They may use a changed method, library or resource that no other test checks. First merge a"
+                    + " test of it that Postage can count.";
+        }
+        return new Account(report).missingTests().stream().anyMatch(MissingTests::mayHaveRunChange)
+                ? " Changed code may have run there. If a test is flaky, run the command again."
+                : "";
     }
 
     /** One notice for each of the few changes whose edited tests grew most. */

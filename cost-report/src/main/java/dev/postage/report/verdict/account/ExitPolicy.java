@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param allChanges whether the user requires every changed method to be checked
  * @param lacksModules whether the tests of a module are missing, so that the others must check the whole change
  * @param missingTests those of the modules that were compared
- * @param otherLibraries whether the two sides differ in a library
+ * @param changedLibraries the artifact IDs of the libraries in which the two sides differ
  * @param checkedNothing whether a check was asked for, and no row has a result
  * @param uncheckedMethods the changed methods that were not checked
  * @param uncheckedHotMethod whether a hot method may call changed code, and was not checked
@@ -23,22 +23,29 @@ public record ExitPolicy(
         boolean allChanges,
         boolean lacksModules,
         List<MissingTests> missingTests,
-        boolean otherLibraries,
+        Set<String> changedLibraries,
         boolean checkedNothing,
         Set<MethodKey> uncheckedMethods,
         boolean uncheckedHotMethod) {
     static final Rule<ExitPolicy> MISSING_TESTS = new Rule<>(
             "missing tests",
-            "A passing test has no counts, and a library or code that it may have run has changed, unless it was left"
-                    + " out at both commits and other tests check those methods.",
-            it -> it.missingTests.stream()
-                    .anyMatch(tests -> tests.mayHideGrowth(it.uncheckedMethods, it.otherLibraries)));
+            "A passing test has counts at only one commit, and a library or code that it may have run has changed."
+                    + " Or it overflows its stack at both, and ran a changed method that was not checked.",
+            it -> it.mayHideGrowth(/* uncountable= */ false));
+
+    /** Tests that can never be counted block nothing else. */
+    public static final Rule<ExitPolicy> UNCOUNTABLE_TESTS = new Rule<>(
+            "uncountable tests",
+            "A passing test has counts at neither commit, and may use a changed method, library or resource that no"
+                    + " other test has checked.",
+            it -> it.mayHideGrowth(/* uncountable= */ true));
 
     /** The rules that give a report exit code 4 although it breaks no limit. */
     public static final List<Rule<ExitPolicy>> RULES = List.of(
             new Rule<>(
                     "nothing checked",
-                    "No row has a result, as when every test is new, failing or edited beside a changed method.",
+                    "No row has a result, as when every test is new, failing or edited beside a changed method. In"
+                            + " `compare`, a branch with only tests and documents needs none.",
                     ExitPolicy::checkedNothing),
             new Rule<>(
                     "required",
@@ -53,12 +60,23 @@ public record ExitPolicy(
                     "missing module",
                     "A module could not be built or tested, and a library has changed or a changed"
                             + " method was not checked.",
-                    it -> it.lacksModules && (it.otherLibraries || !it.uncheckedMethods.isEmpty())),
-            MISSING_TESTS);
+                    it -> it.lacksModules && (!it.changedLibraries.isEmpty() || !it.uncheckedMethods.isEmpty())),
+            MISSING_TESTS,
+            UNCOUNTABLE_TESTS);
+
+    private boolean mayHideGrowth(boolean uncountable) {
+        return missingTests.stream()
+                .anyMatch(tests -> tests.inputs().isPresent() == uncountable
+                        && tests.mayHideGrowth(uncheckedMethods, changedLibraries));
+    }
 
     /** Whether a changed method that was not checked keeps the report from passing. */
     public boolean requiresAllChanges() {
-        return allChanges || lacksModules || uncheckedHotMethod || MISSING_TESTS.appliesTo(this);
+        return allChanges
+                || lacksModules
+                || uncheckedHotMethod
+                || MISSING_TESTS.appliesTo(this)
+                || UNCOUNTABLE_TESTS.appliesTo(this);
     }
 
     /** The exit code that replaces a pass if too little was checked; empty if the outcome stands. */

@@ -22,17 +22,35 @@ import java.util.function.Predicate;
  *
  * @param names at least one
  * @param mayHaveRunChange whether they keep the comparison from passing
- * @param leftOutAtBoth present if the agent left all of them out at both commits, as after a stack overflow: the
- *     changed methods that they may have run, which other tests then have to check
+ * @param leftOutAtBoth present if none of them has counts at either commit: the changed methods that they may have
+ *     run, which other tests then have to check
+ * @param inputs what else only they may use; empty unless they lack counts at both commits for a reason other than a
+ *     stack overflow
  */
-public record MissingTests(List<String> names, boolean mayHaveRunChange, Optional<List<MethodKey>> leftOutAtBoth) {
+public record MissingTests(
+        List<String> names,
+        boolean mayHaveRunChange,
+        Optional<List<MethodKey>> leftOutAtBoth,
+        Optional<Inputs> inputs) {
+    /**
+     * What the tests may use besides the main code.
+     *
+     * @param libraries the artifact IDs on their class path that no checked test ran
+     * @param resources the changed main resources that the code of no checked test names
+     */
+    public record Inputs(List<String> libraries, List<String> resources) {
+        private boolean haveChanged(Set<String> changedLibraries) {
+            return !resources.isEmpty() || !Collections.disjoint(libraries, changedLibraries);
+        }
+    }
+
     /**
      * Tests have run no changed code if all of that ran in the compared rows.
      *
      * @param suite {@linkplain #accountFor accounts for} the tests
      * @param changes those of all modules
      * @param lostJvm whether nothing is known about one of today's JVMs
-     * @param old whether the agent left the tests out at both commits
+     * @param old whether the tests have counts at neither commit
      */
     public static MissingTests of(
             List<String> names, JudgedSuite suite, List<CodeChange> changes, boolean lostJvm, boolean old) {
@@ -47,14 +65,21 @@ public record MissingTests(List<String> names, boolean mayHaveRunChange, Optiona
                         || executed.getOrDefault(method, 0L)
                                 > inRows.getOrDefault(method, Counts.ZERO).instructions())
                 .toList();
-        return new MissingTests(names, !old && !ran.isEmpty(), old ? Optional.of(ran) : Optional.empty());
+        return new MissingTests(
+                names, !old && !ran.isEmpty(), old ? Optional.of(ran) : Optional.empty(), Optional.empty());
+    }
+
+    /** The same tests, of which it is unknown whether they use these inputs. */
+    public MissingTests mayUse(Inputs unchecked) {
+        return new MissingTests(names, mayHaveRunChange, leftOutAtBoth, Optional.of(unchecked));
     }
 
     /** Whether they could hide growth, given what else is known about the change. */
-    boolean mayHideGrowth(Set<MethodKey> uncheckedMethods, boolean otherLibraries) {
+    boolean mayHideGrowth(Set<MethodKey> uncheckedMethods, Set<String> changedLibraries) {
         return leftOutAtBoth
-                .map(ran -> !Collections.disjoint(ran, uncheckedMethods))
-                .orElse(mayHaveRunChange || otherLibraries);
+                .map(ran -> !Collections.disjoint(ran, uncheckedMethods)
+                        || inputs.filter(it -> it.haveChanged(changedLibraries)).isPresent())
+                .orElse(mayHaveRunChange || !changedLibraries.isEmpty());
     }
 
     /** The same suite, in which the rows with these names are neither new nor absent. */

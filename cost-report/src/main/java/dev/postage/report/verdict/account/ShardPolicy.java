@@ -38,6 +38,14 @@ public record ShardPolicy(List<ShardedModule> modules) {
                 .toList();
     }
 
+    /** The names of the unchecked modules, and of those with a shard of tests that can never be counted. */
+    public List<String> lackingModules() {
+        return modules.stream()
+                .filter(ShardedModule::lacksTests)
+                .map(ShardedModule::name)
+                .toList();
+    }
+
     /**
      * The outcome of the merge, given that of its rows.
      *

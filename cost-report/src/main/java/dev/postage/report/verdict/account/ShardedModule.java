@@ -24,6 +24,8 @@ public record ShardedModule(String name, List<Set<State>> shards) {
         LOST,
         /** Some or all of its counts are missing at either commit. */
         INCOMPLETE,
+        /** Its tests pass, but the agent could count none of them at either commit. */
+        UNCOUNTABLE,
         /** A test has grown enough to fail, but the shard ran no change that can have reached it. */
         UNEXPLAINED,
         /** It ran a change that may explain the growth of any test, such as an upgraded library. */
@@ -33,8 +35,13 @@ public record ShardedModule(String name, List<Set<State>> shards) {
     /** Whether one run of all tests would lack the module's counts at either commit. */
     public boolean isUnchecked() {
         return any(State.INCOMPLETE)
-                || (any(State.FAILING) && !any(State.COUNTED))
+                || ((any(State.FAILING) || any(State.UNCOUNTABLE)) && !any(State.COUNTED))
                 || (any(State.FAILING_AT_BASE) && !any(State.COUNTED_AT_BASE));
+    }
+
+    /** Whether some of its tests have no counts, so that the others must check the whole change. */
+    boolean lacksTests() {
+        return isUnchecked() || any(State.UNCOUNTABLE);
     }
 
     /** Whether some shards have counts that one run might have lost together with the rest of the module. */

@@ -16,6 +16,7 @@ import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.Account;
+import dev.postage.report.document.JarChange;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Shard;
 import dev.postage.report.document.ShardResult;
@@ -69,7 +70,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
      *     thread, which includes that many instructions outside the tests. {@code module} renames the module after the
      *     base, and {@code broken} lists the commits at which a second module does not compile. With {@code cached}, the
      *     base has yet to be built. Without {@code mixed}, only edited tests cost there what they did at the base.
-     *     {@code code} is like {@code change}, but applies to both commits
+     *     {@code code} is like {@code change}, but applies to both commits. {@code files} has the paths that differ, and
+     *     {@code upgraded} a jar that the report lists as changed
      */
     ScriptedBuilds(Path scratch, Map<String, String> script) throws IOException {
         this.folder = Files.createTempDirectory(scratch, "builds");
@@ -96,7 +98,10 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     /** The same as one shard, whose script has only its own tests. It may name another {@code commit}. */
     ReportDocument compare(Optional<Shard> shard) throws Exception {
         CountedSuites now = counter(NOW).count(shard.isPresent());
-        CountedSuites base = counter(BASE).count(shard.isPresent());
+        ChangedFiles files = new ChangedFiles(Stream.ofNullable(script.get("files"))
+                .flatMap(paths -> Stream.of(paths.split(" ", 0)))
+                .toList());
+        CountedSuites base = counter(BASE).countBase(shard.isPresent(), files);
         MovedTests moved = new MovedTests(SavedSuites.of(base), now);
         SavedSuites before = shard.isPresent() ? moved.followed().withModulesOf(now) : moved.followed();
         runs.clear();
@@ -115,6 +120,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         moved,
                         methods.edits(),
                         hotPaths(),
+                        files,
                         unchanged,
                         Stream.ofNullable(script.get("limit")).toList(),
                         options.contains("strict"),
@@ -129,7 +135,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         findings.finish(
                 "tests",
                 new Upgrade(
-                        List.of(),
+                        Stream.ofNullable(script.get("upgraded"))
+                                .map(jar -> new JarChange(jar, Optional.of("1"), Optional.of("2"), true))
+                                .toList(),
                         List.of(),
                         methods.result(folder, module(NOW).layout().main(), false, List.of())));
         if (shard.isPresent()) {

@@ -50,6 +50,8 @@ final class ShardsPropertyTest {
             List.of(" fails lost", "=10k m0=5k"),
             List.of(" lost", "=10k m1=5k"),
             List.of(" lost", ""),
+            List.of(" lost", " lost"),
+            List.of("", " lost"),
             List.of("=10k m0=5k", " skipped"));
 
     @TempDir

@@ -50,8 +50,9 @@ final class ExitPolicyTest {
         return new ExitPolicy(
                 /* allChanges= */ false,
                 /* lacksModules= */ false,
-                List.of(new MissingTests(List.of("CartTest"), /* mayHaveRunChange= */ false, Optional.empty())),
-                otherLibraries,
+                List.of(new MissingTests(
+                        List.of("CartTest"), /* mayHaveRunChange= */ false, Optional.empty(), Optional.empty())),
+                otherLibraries ? Set.of("gson") : Set.of(),
                 /* checkedNothing= */ false,
                 Set.of(),
                 /* uncheckedHotMethod= */ false);

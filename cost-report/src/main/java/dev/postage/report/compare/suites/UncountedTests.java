@@ -1,0 +1,97 @@
+package dev.postage.report.compare.suites;
+
+import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.account.MissingTests;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Accounts for the tests that passed in a build, but have no counts.
+ *
+ * @param verdicts those of all modules
+ */
+record UncountedTests(SuiteComparison comparison, Collection<JudgedSuite> verdicts) {
+
+    /** The report of a module, with its {@link MissingTests}. */
+    ReportDocument report(String module, JudgedSuite verdict) {
+        CountedSuites now = comparison.now();
+        SavedSuites before = comparison.before();
+        List<ReportedTest> missing = Stream.concat(now.missing().stream(), before.missing().stream())
+                .filter(test -> test.module().equals(module))
+                .toList();
+        if (missing.isEmpty()) {
+            return ReportDocument.of(verdict, false);
+        }
+        JudgedSuite accounted =
+                MissingTests.accountFor(row -> missing.stream().anyMatch(test -> test.includes(module, row)), verdict);
+        boolean lostJvm = !verdict.cost().unfinishedFiles().isEmpty()
+                || now.missing().stream().anyMatch(test -> test.module().equals(module) && test.isWholeClass());
+        Set<ReportedTest> counted = Stream.concat(
+                        counted(before.ran().stream(), before.missing()),
+                        counted(now.outcomes().ran(), now.missing()))
+                .collect(Collectors.toSet());
+        boolean never = missing.stream().map(ReportedTest::anyRun).noneMatch(counted::contains);
+        boolean overflow = missing.stream()
+                .allMatch(
+                        test -> verdict.cost().leftOut().keySet().stream().anyMatch(row -> test.isRunOf(module, row)));
+        List<String> names =
+                missing.stream().map(ReportedTest::label).distinct().sorted().toList();
+        MissingTests tests =
+                MissingTests.of(names, accounted, comparison.edits().changes(), lostJvm, never);
+        return new Account(ReportDocument.of(accounted, false))
+                .lacking(never && !overflow ? tests.mayUse(uncheckedInputs(module, verdict)) : tests);
+    }
+
+    /** The tests and classes that have counts at one commit. */
+    private static Stream<ReportedTest> counted(Stream<ReportedTest> ran, List<ReportedTest> missing) {
+        Set<ReportedTest> without = Set.copyOf(missing);
+        return ran.filter(test -> !without.contains(test) && !without.contains(test.wholeClass()))
+                .flatMap(test -> Stream.of(test.anyRun(), test.wholeClass()));
+    }
+
+    private MissingTests.Inputs uncheckedInputs(String module, JudgedSuite verdict) {
+        List<MethodKey> checked = verdicts.stream()
+                .flatMap(suite -> suite.account().checkedCode(suite.tests()).stream())
+                .toList();
+        // a library's descriptor is the name of its file
+        Set<String> jars = checked.stream().map(MethodKey::descriptor).collect(Collectors.toSet());
+        List<String> libraries = comparison.now().build().modules().stream()
+                .filter(built -> built.name().equals(module))
+                .flatMap(built -> built.classPath().stream())
+                .filter(jar -> !jars.contains(jar.file().getFileName().toString()))
+                .map(Jar::artifact)
+                .toList();
+        Stream<String> read = Stream.ofNullable(comparison.before().baselines().get(module))
+                .flatMap(saved -> saved.changedResources(verdict.cost()).stream())
+                .map(change -> change.key().className());
+        List<String> resources = Stream.concat(comparison.files().resources().stream(), read)
+                .distinct()
+                .filter(name -> checked.stream()
+                        .map(MethodKey::className)
+                        .noneMatch(verdict.cost().code().files().classesNaming(name)::contains))
+                .toList();
+        return new MissingTests.Inputs(libraries, resources);
+    }
+
+    /** The modules without a test that the agent could count at either commit; none if a resource has changed. */
+    List<String> uncountableModules() {
+        CountedSuites now = comparison.now();
+        SavedSuites before = comparison.before();
+        return Stream.concat(now.troubles().keySet().stream(), before.troubles().keySet().stream())
+                .filter(module -> comparison.files().resources().isEmpty()
+                        && !now.suites().containsKey(module)
+                        && !before.baselines().containsKey(module)
+                        && Stream.of(now.troubles(), before.troubles())
+                                .flatMap(side -> Optional.ofNullable(side.get(module)).stream())
+                                .allMatch(Trouble::isUncountable))
+                .toList();
+    }
+}
