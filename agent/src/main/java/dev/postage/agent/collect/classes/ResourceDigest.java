@@ -7,6 +7,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
@@ -39,8 +40,14 @@ final class ResourceDigest {
             String head = head(name, content);
             CRC32 legacy = new CRC32();
             CRC32 checksum = new CRC32();
-            legacy.update(head.getBytes(StandardCharsets.ISO_8859_1));
-            checksum.update(unstamped(root, name, head).getBytes(StandardCharsets.ISO_8859_1));
+            Optional<String> source = source(root, name);
+            String unstamped = source.isEmpty() ? head : BuildMetadata.withoutStamps(head, source.get());
+            String bare = source.isEmpty()
+                    ? head
+                    : BuildMetadata.withoutStamps(BuildMetadata.withoutDetails(head, source.get()), source.get());
+            // older baselines keep the details of the commit, and the oldest also keep its hash
+            legacy.update((bare.equals(unstamped) ? head : unstamped).getBytes(StandardCharsets.ISO_8859_1));
+            checksum.update(bare.getBytes(StandardCharsets.ISO_8859_1));
             for (String more = next(content); !more.isEmpty(); more = next(content)) {
                 legacy.update(more.getBytes(StandardCharsets.ISO_8859_1));
                 checksum.update(more.getBytes(StandardCharsets.ISO_8859_1));
@@ -59,20 +66,23 @@ final class ResourceDigest {
         return STAMP.matcher(text).replaceAll("");
     }
 
-    /** Only the module's sources can tell what the build has written, and what a person has. */
-    private static String unstamped(File root, String name, String head) throws IOException {
+    /**
+     * The head of a resource's source, which tells what a person has written. It is an empty text if the build has
+     * generated the resource, and absent if the module's sources cannot be found.
+     */
+    private static Optional<String> source(File root, String name) throws IOException {
         File[] folders = new File(OUTPUT.matcher(root.getPath()).replaceFirst("$1"), "src/main").listFiles();
         if (folders == null) {
-            return head;
+            return Optional.empty();
         }
         for (File folder : folders) {
             if (new File(folder, name).isFile()) {
                 try (InputStream source = new FileInputStream(new File(folder, name))) {
-                    return BuildMetadata.withoutStamps(head, head(name, source));
+                    return Optional.of(head(name, source));
                 }
             }
         }
-        return BuildMetadata.withoutStamps(head, "");
+        return Optional.of("");
     }
 
     /** The next {@link #HEAD} bytes that are not carriage returns. */

@@ -87,6 +87,67 @@ final class ResourceDigestTest {
         assertThat(digest(one)).isNotEqualTo(digest(other));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            git.total.commit.count=7                       ; git.total.commit.count=8
+            git.commit.message.full=Add tea, and "milk"    ; git.commit.message.full=Fix <b>, too
+            git.closest.tag.name=v1                        ; git.closest.tag.name=
+            git.build.host=one                             ; git.build.host=other
+            Built-By: ann                                  ; Built-By: bob
+            {"git.commit.message.short" : "a \\"b\\", c"}  ; {"git.commit.message.short" : "d"}
+            {"git.total.commit.count": 7}                  ; {"git.total.commit.count": 8}
+            {"commit": "4632c14", "author": "Ann"}         ; {"commit": "14fe90b", "author": "Bob"}
+            <entry key="git.commit.message">a~b</entry>    ; <entry key="git.commit.message">c</entry>
+            commit:~  message: |-~    a~    b~  tag: v1    ; commit:~  message: c~  tag: v2
+            """)
+    void theDetailsOfACommitAreNoChangeAndHideNone(String one, String other) throws IOException {
+        Files.createDirectories(module.resolve("src/main/java"));
+
+        assertThat(digest(one.replace('~', '\n') + "\nbatch=10"))
+                .isEqualTo(digest(other.replace('~', '\n') + "\nbatch=10"))
+                .isNotEqualTo(digest(one.replace('~', '\n') + "\nbatch=1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            commit.count=10                       ; commit.count=1
+            git.timeout=10                        ; git.timeout=1
+            message=short                         ; message=long
+            {"git.build.host": "a", "batch": 10}  ; {"git.build.host": "a", "batch": 1}
+            {build.host: a, batch: 10}            ; {build.host: a, batch: 1}
+            """)
+    void aGeneratedSettingIsAChange(String one, String other) throws IOException {
+        Files.createDirectories(module.resolve("src/main/java"));
+
+        assertThat(digest(one)).isNotEqualTo(digest(other));
+    }
+
+    @Test
+    void aPlaceholderTellsTheDetailsOfACommit() throws IOException {
+        writeSource("After ${git.closest.tag.name} on @git.build.host@\nbatch=${batch}");
+
+        assertThat(digest("After v1 on one\nbatch=10"))
+                .isEqualTo(digest("After v2 on other\nbatch=10"))
+                .isNotEqualTo(digest("After v1 on one\nbatch=1"));
+    }
+
+    @Test
+    void aDetailThatAPersonEditedIsAChange() throws IOException {
+        writeSource("build.host=one\nbatch=${batch}");
+        int before = digest("build.host=one\nbatch=10");
+        writeSource("build.host=other\nbatch=${batch}");
+
+        assertThat(digest("build.host=other\nbatch=10")).isNotEqualTo(before);
+    }
+
+    @Test
+    void theLegacyDigestKeepsTheDetails() throws IOException {
+        int withoutHash = digest("id=\nbuild.host=one");
+        Files.createDirectories(module.resolve("src/main/java"));
+
+        assertThat(read("id=4632c144\nbuild.host=one").legacyDigest()).isEqualTo(withoutHash);
+    }
+
     @Test
     void aPlaceholderTellsWhatAnyValueIs() throws IOException {
         writeSource("From ${git.branch} on @maven.build.timestamp@\nbatch=${batch}");
