@@ -40,14 +40,21 @@ public record SuiteAccount(
         return new SuiteAccount(unchecked, tolerated, absent, methods, outside, inBackground, needsMostWork);
     }
 
-    /** Whether any of these rows has a result that a verdict can rest on. */
+    /**
+     * Whether any of these rows has a result that a verdict can rest on. A row without a baseline is enough if all the
+     * changed code is new, as in a new module, because none of it can have grown.
+     */
     public boolean isConclusive(List<JudgedTest> rows) {
+        boolean allNew = unchecked.isEmpty()
+                && absent.isEmpty()
+                && !changed.isEmpty()
+                && changed.stream().allMatch(code -> code.kind() == CodeChange.Kind.ADDED);
         return rows.stream()
                 .filter(row -> !row.cost().isSetUp())
                 .anyMatch(row -> Optional.ofNullable(unchecked.get(row.cost().method()))
                         .map(reason -> tolerated.contains(reason)
                                 || (reason == Unchecked.FAILING && failsOnlySometimes(row.cost())))
-                        .orElse(!row.checks().isEmpty()));
+                        .orElse(!row.checks().isEmpty() || (allNew && row.runsBefore() == 0)));
     }
 
     private static boolean failsOnlySometimes(TestCost row) {

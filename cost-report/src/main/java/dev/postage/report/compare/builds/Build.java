@@ -3,7 +3,6 @@ package dev.postage.report.compare.builds;
 import dev.postage.report.compare.git.IncludedFiles;
 import dev.postage.report.compare.git.ProjectCopy;
 import dev.postage.report.compare.tools.ExternalTool;
-import dev.postage.report.compare.tools.XmlFile;
 import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -18,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The Maven or Gradle build of whichever commit is in a temporary checkout. Not thread-safe. */
 public final class Build {
@@ -42,6 +40,9 @@ public final class Build {
     private Optional<Path> folder = Optional.empty();
     private Extent extent = new Extent(/* whole= */ false, /* plain= */ false);
     private boolean first = true;
+    private Counterparts counterparts = new Counterparts(List.of(), List.of());
+    private List<Path> differences = List.of();
+    private boolean lacksModule;
     private Duration longestRun = Duration.ZERO;
     private Optional<Duration> mixedTimeLimit = Optional.empty();
 
@@ -100,6 +101,11 @@ public final class Build {
                 .toList();
     }
 
+    /** Notes the files in which the commit that is now in the checkout differs from the first that was built. */
+    void switchSides(List<String> files) {
+        differences = files.stream().map(checkout::resolve).toList();
+    }
+
     /** Whether earlier counts are outdated, because a later run needed a newer JDK. From then on, all runs use that one. */
     public boolean movedToNewerJdk() {
         return jdks.raised();
@@ -112,6 +118,7 @@ public final class Build {
                 + (extent.whole() ? " whole" : "")
                 + shard
                 + renamed
+                + (lacksModule ? counterparts : "")
                 + supportModules.description();
     }
 
@@ -128,7 +135,7 @@ public final class Build {
         // both sides must be packaged alike, so the first one decides
         boolean mayNeedMore = first
                 && (!result.unreached().isEmpty()
-                        || (isMaven() && result.modules().size() > 1));
+                        || (MavenTool.builds(folder()) && result.modules().size() > 1));
         first = false;
         if (mayNeedMore && broken(result) > 0) {
             // a module may need a sibling's jar rather than its classes, or a sibling that it does not declare
@@ -138,6 +145,7 @@ public final class Build {
             // without the optimising compiler, javac needs more stack
             result = retry(result, new Extent(extent.whole() || mayNeedMore, /* plain= */ true), tests, step, sources);
         }
+        counterparts = differences.isEmpty() ? Counterparts.of(result) : counterparts;
         return result;
     }
 
@@ -200,7 +208,13 @@ public final class Build {
     private BuildResult run(TestSelection tests, String step, Optional<SourceLengths> sources)
             throws LaunchException, IOException, InterruptedException {
         request(tests, sources.isPresent());
-        BuildTool tool = isMaven() ? MavenTool.in(folder(), checkout, cleanup) : new GradleTool(folder(), cleanup);
+        boolean mayLackModule =
+                !differences.isEmpty() && !counterparts.selected().isEmpty();
+        lacksModule |= mayLackModule && !isIn(folder());
+        List<String> own = new ArrayList<>(arguments);
+        Path place =
+                mayLackModule && lacksModule ? counterparts.request(exchange, own, folder(), differences) : folder();
+        BuildTool tool = BuildTool.in(place, checkout, cleanup);
         List<String> words = new ArrayList<>(List.of("-Dpostage.cost=" + tests.costMode()));
         if (tests.kind() != TestSelection.Kind.COST) {
             words.add("-Dpostage.skip");
@@ -208,7 +222,7 @@ public final class Build {
         if (tests.kind() == TestSelection.Kind.NONE) {
             words.add("-DskipTests");
         }
-        words.addAll(arguments);
+        words.addAll(own);
         ExternalTool.Result output;
         try (BuildWatcher watcher = new BuildWatcher(exchange, steps, step)) {
             watcher.start();
@@ -223,6 +237,10 @@ public final class Build {
                             + ", which is outside the repository. Postage builds a copy, whose classes would"
                             + " replace your own there, so it has left that folder alone. Give the build a"
                             + " folder inside the project, for example with a property or profile after '--'");
+        }
+        if (mayLackModule && !lacksModule && !facts.has("output") && Counterparts.areNamedIn(arguments)) {
+            lacksModule = true;
+            return run(tests, step, sources);
         }
         jdks.learn(facts);
         leftovers.learn(facts);
@@ -254,27 +272,11 @@ public final class Build {
         }
     }
 
-    /** Some Gradle projects keep a POM that only lists their dependencies, for tools that scan them. */
-    private boolean isMaven() throws LaunchException {
-        Path pom = folder().resolve("pom.xml");
-        boolean onlyDependencies = XmlFile.root(pom)
-                .filter(project -> !MavenTool.discoversSubprojects(project))
-                .filter(project -> Stream.of("build", "parent", "modules", "subprojects", "properties")
-                        .allMatch(name -> XmlFile.child(project, name).isEmpty()))
-                .isPresent();
-        return Files.isRegularFile(pom) && !(onlyDependencies && Files.isDirectory(folder().resolve("gradle/wrapper")));
-    }
-
     /** The user's folder, or the nearest above it that has a build file. The first side decides, because it names the modules. */
     private Path folder() throws LaunchException {
-        folder = folder.or(
-                () -> Stream.iterate(checkout.resolve(prefix), place -> place.startsWith(checkout), Path::getParent)
-                        .filter(Build::isIn)
-                        .findFirst());
-        return folder.filter(Files::isDirectory)
-                .orElseThrow(() -> new LaunchException(
-                        "there is no pom.xml, build.gradle or settings.gradle in this folder or above it."
-                                + " Run the command in a Maven or Gradle project,"
-                                + " which for a comparison must exist on both sides"));
+        if (folder.isEmpty()) {
+            folder = Optional.of(BuildTool.nearestBuild(checkout.resolve(prefix), checkout));
+        }
+        return folder.get();
     }
 }

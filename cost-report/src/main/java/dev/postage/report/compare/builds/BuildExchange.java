@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  *   <li>{@code renamed}: simple names of classes, each with the earlier name that picks its shard instead
  *   <li>{@code changed}: the folders of the modules that have changed; empty if any may be affected
  *   <li>{@code folder}: only the modules in this folder are selected
+ *   <li>{@code counterparts}, {@code compiled}: the {@link Counterparts}, which replace the user's choice of modules.
+ *       The former include the {@code origins} of moved tests. With {@code also-make}, Maven adds what they use
  *   <li>{@code scenarios}: set if scenarios and cost tests are wanted
  *   <li>{@code whole}: set to build all modules, and with Maven to package them
  *   <li>{@code plain}: set to run every plugin and task, and the tool's JVM with the user's options alone

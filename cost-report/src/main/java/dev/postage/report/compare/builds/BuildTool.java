@@ -3,6 +3,7 @@ package dev.postage.report.compare.builds;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,9 +12,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Maven or Gradle, in one folder of a checkout. */
 interface BuildTool {
+    /** The build in a folder. If that has none, as for a new module, it is the whole build around the folder. */
+    static BuildTool in(Path folder, Path checkout, Cleanup cleanup) throws LaunchException {
+        Path start = nearestBuild(folder, checkout);
+        if (MavenTool.builds(start)) {
+            MavenTool maven = MavenTool.in(start, checkout, cleanup);
+            return start.equals(folder) ? maven : MavenTool.in(maven.root(), checkout, cleanup);
+        }
+        Optional<Path> root =
+                upwards(start, checkout).filter(GradleTool::isRoot).findFirst();
+        return new GradleTool(start.equals(folder) ? start : root.orElse(start), cleanup);
+    }
+
+    /**
+     * The folder, or the nearest above it that has a build file.
+     *
+     * @throws LaunchException if there is none in the checkout
+     */
+    static Path nearestBuild(Path folder, Path checkout) throws LaunchException {
+        return upwards(folder, checkout)
+                .filter(Build::isIn)
+                .findFirst()
+                .orElseThrow(() -> new LaunchException(
+                        "there is no pom.xml, build.gradle or settings.gradle in this folder or above it."
+                                + " Run the command in a Maven or Gradle project,"
+                                + " which for a comparison must exist on both sides"));
+    }
+
+    private static Stream<Path> upwards(Path folder, Path checkout) {
+        return Stream.iterate(folder, place -> place.startsWith(checkout), Path::getParent);
+    }
+
     /**
      * The variables to start the tool with. A single build ends before the optimising compiler pays off, and takes about half the
      * processor time without it. The user's own options come last, and win.

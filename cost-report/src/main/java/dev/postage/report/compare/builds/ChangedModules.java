@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells from the paths of changed files which modules they belong to. */
@@ -18,6 +19,8 @@ public final class ChangedModules {
             Pattern.compile("((?:(?!src/)[^/]+/)*[^/]+)/src/(?:main|\\w+Main)/.*\\.(java|kt|groovy|scala)");
     private static final Pattern CODE_OR_TEST =
             Pattern.compile("src/(test\\w*|\\w+Test)/.*|.*\\.(java|kt|groovy|scala)");
+    private static final Pattern TEST_CODE =
+            Pattern.compile("^(.*)[/\\\\]src[/\\\\](test\\w*|\\w+Test)[/\\\\].*\\.(java|kt|groovy|scala)$");
     private static final Pattern PROSE = Pattern.compile(".*\\.(md|adoc|rst)|\\.github/.*");
 
     private ChangedModules() {}
@@ -47,6 +50,23 @@ public final class ChangedModules {
                 .map(file -> file.substring(start.length()))
                 .anyMatch(file -> !CODE_OR_TEST.matcher(file).matches()
                         && !PROSE.matcher(file).matches());
+    }
+
+    /** The folders of the modules in the current checkout whose test classes a change moves into one of these. */
+    static List<Path> originsOfTests(List<Path> modules, List<Path> changed) {
+        Set<Path> arrived = changed.stream()
+                .filter(file -> Files.notExists(file) && moduleOfTest(file).anyMatch(modules::contains))
+                .map(Path::getFileName)
+                .collect(Collectors.toSet());
+        return changed.stream()
+                .filter(file -> arrived.contains(file.getFileName()) && Files.exists(file))
+                .flatMap(ChangedModules::moduleOfTest)
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Path> moduleOfTest(Path file) {
+        return TEST_CODE.matcher(file.toString()).results().map(test -> Path.of(test.group(1)));
     }
 
     /** The folders with changed code that a build with these modules leaves out. */

@@ -235,6 +235,10 @@ public final class Checkout implements Builds {
             Files.move(root, aside(current.get()));
         }
         current = Optional.of(commit);
+        build.switchSides(
+                commits.isEmpty()
+                        ? List.of()
+                        : repository.changedFiles(commit.hash(), commits.get(0).hash()));
         if (commits.contains(commit)) {
             Files.move(aside(commit), root);
         } else {

@@ -8,6 +8,7 @@ import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,12 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
 
     /** Unlike {@code org.gradle.jvmargs}, this replaces none of the project's options. The script restores it for tests. */
     private static final String OPTIONS = "JAVA_TOOL_OPTIONS";
+
+    static boolean isRoot(Path folder) {
+        return Stream.of("settings.gradle", "settings.gradle.kts")
+                .map(folder::resolve)
+                .anyMatch(Files::exists);
+    }
 
     @Override
     public ExternalTool.Result run(List<String> arguments, BuildExchange exchange)

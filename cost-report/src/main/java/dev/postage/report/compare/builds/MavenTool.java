@@ -48,12 +48,23 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
             Pattern.compile("forked VM terminated|error in the forked process|timeout (or other error )?in the fork");
     private static final int ERROR_LINES = 3;
 
-    static BuildTool in(Path folder, Path checkout, Cleanup cleanup) {
+    static MavenTool in(Path folder, Path checkout, Cleanup cleanup) {
         Path root = folder;
         for (Path above = folder.getParent(); above.startsWith(checkout); above = above.getParent()) {
             root = mayHaveModule(above, root) ? above : root;
         }
         return new MavenTool(folder, root, cleanup);
+    }
+
+    /** Some Gradle projects keep a POM that only lists their dependencies, for tools that scan them. */
+    static boolean builds(Path folder) {
+        Path pom = folder.resolve("pom.xml");
+        boolean onlyDependencies = XmlFile.root(pom)
+                .filter(project -> !discoversSubprojects(project))
+                .filter(project -> Stream.of("build", "parent", "modules", "subprojects", "properties")
+                        .allMatch(name -> XmlFile.child(project, name).isEmpty()))
+                .isPresent();
+        return Files.isRegularFile(pom) && !(onlyDependencies && Files.isDirectory(folder.resolve("gradle/wrapper")));
     }
 
     /** Only chooses where Maven starts. Maven then reports whether the module is part of that build. */

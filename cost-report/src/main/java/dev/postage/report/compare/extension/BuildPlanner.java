@@ -35,22 +35,24 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
 
     @Override
     public void afterProjectsRead(MavenSession session) throws MavenExecutionException {
+        if (Exchange.isSet("counterparts")) {
+            keepCounterparts(session);
+        }
         Reactor reactor = new Reactor(session);
         Exchange.report(session.getProjects().get(0), "reactor", "");
-        List<MavenProject> selected = reactor.matching(
-                module -> Exchange.setting("folder").stream().allMatch(Exchange.folderOf(module)::startsWith));
+        List<MavenProject> selected = reactor.matching(module -> Exchange.isSet("counterparts")
+                ? Exchange.lists("counterparts", module)
+                : Exchange.setting("folder").stream().allMatch(Exchange.folderOf(module)::startsWith));
         boolean scenarios = Exchange.isSet("scenarios")
                 && selected.stream().anyMatch(module -> new File(module.getBasedir(), "postage.yaml").isFile());
         List<MavenProject> tested = tested(reactor, selected);
-        if (!Exchange.isSet("whole")) {
+        if (!Exchange.isSet("whole") && !Exchange.isSet("counterparts")) {
             session.setProjects(reactor.neededFor(scenarios ? selected : tested));
         }
         session.getRequest().setGoals(goals(session.getGoals(), scenarios));
         selected.forEach(module -> Exchange.report(module, "selected", ""));
         tested.stream()
-                .filter(module -> !Exchange.isSet("only")
-                        || Exchange.setting("only")
-                                .contains(Exchange.folderOf(module).toString()))
+                .filter(module -> !Exchange.isSet("only") || Exchange.lists("only", module))
                 .forEach(module -> module.setContextValue(TESTED, true));
         for (MavenProject module : session.getProjects()) {
             if (!new ModuleReporter(module).buildsInCheckout()) {
@@ -63,10 +65,18 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         }
     }
 
+    /** Maven needs a project to build, even if all the wanted ones are new. */
+    private static void keepCounterparts(MavenSession session) {
+        Reactor all = new Reactor(session);
+        List<MavenProject> kept = all.matching(module -> module.isExecutionRoot()
+                || Exchange.lists("counterparts", module)
+                || Exchange.lists("compiled", module));
+        session.setProjects(Exchange.isSet("also-make") ? all.neededFor(kept) : kept);
+    }
+
     private static List<MavenProject> tested(Reactor reactor, List<MavenProject> selected) {
         if (Exchange.isSet("modules")) {
-            return reactor.matching(module -> Exchange.setting("modules")
-                    .contains(Exchange.folderOf(module).toString()));
+            return reactor.matching(module -> Exchange.lists("modules", module));
         }
         List<MavenProject> reached = reactor.reachedFrom(Exchange.setting("changed"));
         List<MavenProject> tested = reactor.matching(module -> selected.contains(module) && reached.contains(module));

@@ -32,6 +32,11 @@ final class Exchange {
         return !setting(name).isEmpty();
     }
 
+    /** Whether a setting lists a module's folder. */
+    static boolean lists(String name, MavenProject module) {
+        return setting(name).contains(folderOf(module).toString());
+    }
+
     /** Empty for a missing file. */
     static List<String> lines(Path file) {
         try {

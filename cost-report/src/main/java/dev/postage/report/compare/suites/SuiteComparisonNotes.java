@@ -42,7 +42,13 @@ public record SuiteComparisonNotes(
                         modules(
                                 "Not compared, because no tests ran at " + base + " in",
                                 except(modulesNow, modulesBefore)
-                                        .filter(module -> !before.troubles().containsKey(module))),
+                                        .filter(module -> !before.troubles().containsKey(module) && !isNew(module))),
+                        sentence(
+                                "There is nothing to compare the new tests with, because " + base + " does not have",
+                                "module",
+                                except(modulesNow, modulesBefore)
+                                        .filter(this::isNew)
+                                        .map(module -> module.isEmpty() ? "this module" : module)),
                         modules(
                                 "No tests run any more in"
                                         + shard.map(own -> " " + own + " of").orElse(""),
@@ -69,6 +75,10 @@ public record SuiteComparisonNotes(
                         modules("Skipped the modules that the change cannot reach:", now.build().unreached().stream()))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private boolean isNew(String module) {
+        return !before.code().modules().containsKey(module) && before.troubles().isEmpty();
     }
 
     private List<ReportedTest> cutShort() {

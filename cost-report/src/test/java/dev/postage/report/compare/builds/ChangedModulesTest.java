@@ -2,12 +2,34 @@ package dev.postage.report.compare.builds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ChangedModulesTest {
+    @Test
+    void findsTheModulesThatTestsHaveMovedFrom(@TempDir Path base) throws IOException {
+        List<String> old = List.of(
+                "old/src/test/java/CartTest.java", "core/src/main/java/Cart.java", "app/src/test/java/AppTest.java");
+        for (String file : old) {
+            Files.createDirectories(base.resolve(file).getParent());
+            Files.createFile(base.resolve(file));
+        }
+        Stream<String> added = Stream.of(
+                "kit/src/test/java/CartTest.java", "kit/src/main/java/Cart.java", "web/src/test/java/AppTest.java");
+        List<Path> changed =
+                Stream.concat(old.stream(), added).map(base::resolve).toList();
+
+        assertThat(ChangedModules.originsOfTests(List.of(base.resolve("kit")), changed))
+                .containsExactly(base.resolve("old"));
+    }
+
     @Test
     void findsTheOutermostSourceFolderAndIgnoresDocumentation() {
         assertThat(ChangedModules.of(
