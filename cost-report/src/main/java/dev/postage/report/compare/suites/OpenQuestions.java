@@ -141,9 +141,9 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Could not be counted again at both commits, so chance was not ruled out: "
-                        + PlainText.abridged(names, "; ", MAX_NAMED, "test") + "."
+                        + PlainText.abridged(names, "; ", MAX_NAMED, "test") + ". Run the command again."
                         + answers.problem()
-                                .map(reason -> " The reason: " + reason)
+                                .map(reason -> " The last attempt failed: " + reason)
                                 .orElse(""));
     }
 

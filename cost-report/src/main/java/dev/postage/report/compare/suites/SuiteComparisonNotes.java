@@ -103,7 +103,10 @@ public record SuiteComparisonNotes(
     private Optional<String> troubles() {
         Map<String, String> all = new LinkedHashMap<>();
         now.troubles().forEach((module, trouble) -> all.put(module, trouble.describe(module, "the working tree")));
-        before.troubles().forEach((module, trouble) -> all.putIfAbsent(module, trouble.describe(module, base)));
+        before.troubles()
+                .forEach((module, trouble) -> all.putIfAbsent(
+                        module,
+                        trouble.describe(module, base) + ". To check it, compare with a commit at which it works"));
         now.newlyBroken(before).forEach(all::remove);
         return all.values().stream()
                 .findFirst()
