@@ -327,7 +327,7 @@ public record Account(ReportDocument report) {
         return switch (reason) {
             case NEW -> Result.NEW;
             case EDITED, OTHER_DATA -> Result.EDITED;
-            case FAILING, REPAIRED, UNCOUNTED, WAIVED -> Result.NOT_CHECKED;
+            case FAILING, REPAIRED, UNCOUNTED, RANDOM_DATA, WAIVED -> Result.NOT_CHECKED;
         };
     }
 }

@@ -12,6 +12,8 @@ public enum Unchecked {
     UNCOUNTED,
     /** Its test data has changed. */
     OTHER_DATA,
+    /** It cannot be given the same random data at both commits. */
+    RANDOM_DATA,
     /** It ran test code that has changed. */
     EDITED,
     /** It grew beyond its limits, but no change in the code explains that. */

@@ -20,6 +20,7 @@ public enum Waiver {
     IDLE("another thread was idle for longer"),
     OTHER_TEST("the test itself has changed"),
     OTHER_DATA("its test data has changed"),
+    RANDOM_DATA("it could not be given the same random data at both commits"),
     REPAIRED("it failed when the baseline was saved"),
     OUTLIER("it is the only one that grew among many tests that ran no changed code"),
     UNEXPLAINED("the changed code that it ran allocates nothing and calls nothing"),

@@ -8,6 +8,7 @@ import dev.postage.report.measure.RunBudget;
 import dev.postage.report.verdict.LimitException;
 import dev.postage.report.verdict.ScopedLimit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,6 +32,15 @@ public record CountedSuites(
         Map<String, List<CompiledClass>> classes,
         Map<String, Trouble> troubles,
         BuildResult build) {
+
+    /** The same with the counts of a further run in some modules, and with more tests whose data is unequal. */
+    CountedSuites updated(Map<String, SuiteCost> again, List<ReportedTest> unequal) {
+        Map<String, SuiteCost> all = new LinkedHashMap<>(suites);
+        all.putAll(again);
+        Map<ReportedTest, TestStatus> marked = new LinkedHashMap<>(statuses);
+        unequal.forEach(test -> marked.put(test, TestStatus.UNEQUAL_DATA));
+        return new CountedSuites(all, outcomes, marked, flaky, classes, troubles, build);
+    }
 
     /** The tests that fail without the agent too. */
     List<ReportedTest> failing() {

@@ -236,7 +236,7 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
     }
 
     /** Whether both sides ran the module to its end, with all metrics and no further tests. */
-    private boolean isFit(Experiment.Result result, ModuleVerdict first) {
+    boolean isFit(Experiment.Result result, ModuleVerdict first) {
         SuiteCost earlier = result.earlier().get(first.origin());
         SuiteCost later = result.later().get(first.module());
         return earlier != null
@@ -247,15 +247,18 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
 
     private Answer answer(Question<?> question, Plan plan, Experiment.Result result) {
         ModuleVerdict first = question.first();
-        SuiteCost earlier = result.earlier().get(first.origin());
-        SuiteCost later = result.later().get(first.module());
-        SavedSuite saved =
-                SuiteBaseline.of(earlier).named("base", first.judge().base().newName());
-        Rerun.OfBothCommits rows = Rerun.OfBothCommits.of(
-                due(plan, question),
-                saved.comparable(later),
-                saved,
-                comparison.edits().changes());
-        return new Answer(earlier, later, rows, plan.round() != Round.CLASSES);
+        return new Answer(
+                result.earlier().get(first.origin()),
+                result.later().get(first.module()),
+                rerun(first, due(plan, question), result),
+                plan.round() != Round.CLASSES);
+    }
+
+    /** Those of a module's rows that did the same work again, in a result that {@link #isFit}. */
+    Rerun.OfBothCommits rerun(ModuleVerdict first, List<JudgedTest> rows, Experiment.Result result) {
+        SavedSuite saved = SuiteBaseline.of(result.earlier().get(first.origin()))
+                .named("base", first.judge().base().newName());
+        SuiteCost later = saved.comparable(result.later().get(first.module()));
+        return Rerun.OfBothCommits.of(rows, later, saved, comparison.edits().changes());
     }
 }

@@ -98,21 +98,24 @@ public record SavedSuites(
 
     /** The same with only the counts of a further run, whose table of methods extends this one's. */
     SavedSuites recounted(Map<String, SuiteCost> suites) {
-        Map<String, SavedSuite> again = new TreeMap<>();
+        return with(suites, Map.of());
+    }
+
+    /** The same with the counts of a further run in some modules. */
+    SavedSuites updated(Map<String, SuiteCost> suites) {
+        return with(suites, baselines);
+    }
+
+    private SavedSuites with(Map<String, SuiteCost> suites, Map<String, SavedSuite> others) {
+        Map<String, SavedSuite> again = new TreeMap<>(others);
         suites.forEach((module, suite) -> again.put(module, SuiteBaseline.of(suite)));
+        SavedMethodCosts costs = SavedMethodCosts.of(suites, methodCosts.methods());
+        if (!others.isEmpty()) {
+            methodCosts.rows().forEach(costs.rows()::putIfAbsent);
+            methodCosts.background().forEach(costs.background()::putIfAbsent);
+        }
         return new SavedSuites(
-                again,
-                troubles,
-                failing,
-                unfinished,
-                ran,
-                skipped,
-                missing,
-                code,
-                testCode,
-                SavedMethodCosts.of(suites, methodCosts.methods()),
-                itemReads,
-                notes);
+                again, troubles, failing, unfinished, ran, skipped, missing, code, testCode, costs, itemReads, notes);
     }
 
     /** Without the modules that another build has skipped. */

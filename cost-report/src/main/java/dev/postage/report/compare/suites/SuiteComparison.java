@@ -57,14 +57,9 @@ public record SuiteComparison(
      */
     public List<MethodWorkload> addTo(Findings findings, SuiteCounter earlier, SuiteCounter later)
             throws IOException, LimitException, InterruptedException {
-        List<ModuleVerdict> first = new ArrayList<>();
-        for (Map.Entry<String, SuiteCost> suite : now.suites().entrySet()) {
-            Set<String> sameSource = suite.getValue().code().files().testsFrom(unchangedFiles);
-            first.add(ModuleVerdict.of(suite.getKey(), judgeOf(suite.getKey(), before, suite.getValue(), sameSource)));
-        }
         Map<String, ReportDocument> failures = newFailures();
-        OpenQuestions.Settled settled = new OpenQuestions(
-                        this, first, new Experiment(earlier, later, this, first), failures.isEmpty())
+        OpenQuestions.Settled settled = new EqualData(earlier, later, findings)
+                .applyTo(questions(earlier, later))
                 .settle(findings);
         Map<String, JudgedSuite> verdicts = withChangedMethods(settled.verdicts());
         UncountedTests uncounted = new UncountedTests(this, verdicts.values());
@@ -76,6 +71,28 @@ public record SuiteComparison(
         findings.uncountableModules().addAll(uncounted.uncountableModules());
         failures.forEach(findings::put);
         return settled.workloads();
+    }
+
+    /** Judges the first runs. */
+    OpenQuestions questions(SuiteCounter earlier, SuiteCounter later) throws IOException, LimitException {
+        List<ModuleVerdict> first = new ArrayList<>();
+        for (Map.Entry<String, SuiteCost> suite : now.suites().entrySet()) {
+            Set<String> sameSource = suite.getValue().code().files().testsFrom(unchangedFiles);
+            first.add(ModuleVerdict.of(suite.getKey(), judgeOf(suite.getKey(), before, suite.getValue(), sameSource)));
+        }
+        return new OpenQuestions(
+                this,
+                first,
+                new Experiment(earlier, later, this, first),
+                newFailures().isEmpty());
+    }
+
+    /** The same with other first runs of some modules, and with more tests whose data is unequal. */
+    SuiteComparison with(Map<String, SuiteCost> earlier, Map<String, SuiteCost> later, List<ReportedTest> unequal) {
+        SavedSuites then = before.updated(earlier);
+        CountedSuites today = now.updated(later, unequal);
+        return new SuiteComparison(
+                base, then, today, moved, edits, hot, files, unchangedFiles, limits, strict, inShard);
     }
 
     /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */
@@ -141,6 +158,8 @@ public record SuiteComparison(
                 then,
                 then.or(among(now.unfinished(), module))
                         .or(row -> before.troubles().containsKey(module)),
+                row -> now.statuses().get(new ReportedTest(module, row.className(), row.name()))
+                        == TestStatus.UNEQUAL_DATA,
                 edits.methods(),
                 sameSource,
                 inlinedIn(module, suite));

@@ -13,5 +13,7 @@ public enum TestStatus {
     /** It passed when it was counted again, and its costs are from that run. */
     RECOUNTED,
     /** It passed, but has no usable counts even after that. */
-    MISSING
+    MISSING,
+    /** It cannot be given the same random data at both commits. */
+    UNEQUAL_DATA
 }

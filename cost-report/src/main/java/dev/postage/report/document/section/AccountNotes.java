@@ -205,6 +205,7 @@ final class AccountNotes {
             case NEW -> "new";
             case UNCOUNTED -> "not counted at the base";
             case OTHER_DATA -> "other test data";
+            case RANDOM_DATA -> "random data";
             case EDITED -> "edited";
             case WAIVED -> "grew without a known cause";
         };

@@ -95,6 +95,8 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
                 OtherWork.FAILED_AT_BASE,
                 Unchecked.OTHER_DATA,
                 OtherWork.OTHER_DATA,
+                Unchecked.RANDOM_DATA,
+                OtherWork.RANDOM_DATA,
                 Unchecked.EDITED,
                 OtherWork.EDITED_TEST);
         boolean ownLimit = row.checks().stream()
@@ -145,6 +147,9 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
     }
 
     private Optional<Unchecked> notCompared(JudgedTest row, SavedSuite saved) {
+        if (base.unequalData().test(row.cost().method())) {
+            return Optional.of(Unchecked.RANDOM_DATA);
+        }
         if (NEW_TEST.appliesTo(new Row(row, base))) {
             return Optional.of(Unchecked.NEW);
         }
@@ -183,7 +188,12 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
             return EnumSet.complementOf(EnumSet.of(Unchecked.NEW));
         }
         return changed.isEmpty()
-                ? EnumSet.of(Unchecked.WAIVED, Unchecked.REPAIRED, Unchecked.OTHER_DATA, Unchecked.EDITED)
-                : EnumSet.of(Unchecked.WAIVED, Unchecked.REPAIRED, Unchecked.OTHER_DATA);
+                ? EnumSet.of(
+                        Unchecked.WAIVED,
+                        Unchecked.REPAIRED,
+                        Unchecked.OTHER_DATA,
+                        Unchecked.RANDOM_DATA,
+                        Unchecked.EDITED)
+                : EnumSet.of(Unchecked.WAIVED, Unchecked.REPAIRED, Unchecked.OTHER_DATA, Unchecked.RANDOM_DATA);
     }
 }

@@ -26,6 +26,10 @@ public sealed interface Base permits Base.Saved, BaseCommit {
         return row -> false;
     }
 
+    default Predicate<MethodKey> unequalData() {
+        return row -> false;
+    }
+
     default Map<MethodKey, EditedMethod> edits() {
         return Map.of();
     }

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  *     each method and library had in them, under today's {@linkplain #keyOf keys}
  * @param unfinishedThen whether a row was counted only up to a failure at that commit
  * @param unfinished whether the counts of a row are incomplete at either commit
+ * @param unequalData whether a row cannot be given the same random data at both commits
  * @param edits the edited methods of the main code, by their keys
  * @param sameSource the test classes that are not edited, even if they are compiled differently
  * @param inlined the changed inline functions that the later suite has copies of
@@ -31,6 +32,7 @@ public record BaseCommit(
         Map<String, LongFunction<Map<MethodKey, Counts>>> rows,
         Predicate<MethodKey> unfinishedThen,
         Predicate<MethodKey> unfinished,
+        Predicate<MethodKey> unequalData,
         Map<MethodKey, EditedMethod> edits,
         Set<String> sameSource,
         InlinedChanges inlined)

@@ -21,6 +21,7 @@ public record GrowthRule(
     public static final List<GrowthRule> BETWEEN_COMMITS = List.of(
             waiving(OtherWork.FAILED_AT_BASE, OtherWork::waiverOfFailure),
             waiving(OtherWork.OTHER_DATA, row -> Waiver.OTHER_DATA),
+            waiving(OtherWork.RANDOM_DATA, row -> Waiver.RANDOM_DATA),
             waiving(OtherWork.EDITED_TEST, row -> Waiver.OTHER_TEST),
             counting(OtherWork.MORE_QUERIES, GrownRow::cause),
             waiving(OtherWork.OTHER_REQUESTS, row -> Waiver.OTHER_REQUESTS),

@@ -1,7 +1,11 @@
 package dev.postage.report.verdict.cause;
 
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.change.OwnGrowth;
 
 /** The rules for rows that may ask other work of the main code than they did at the base. */
 public final class OtherWork {
@@ -18,6 +22,12 @@ public final class OtherWork {
             "other data",
             "A test with other data is not checked, unless its version at the base can decide.",
             it -> it.changes().hasOtherData(it.row()));
+
+    public static final Rule<GrownRow> RANDOM_DATA = new Rule<>(
+            "random data",
+            "A test that cannot be given the same random data at both commits only fails if it ran changed code, and"
+                    + " costs " + HUGE_FACTOR + " times as much.",
+            it -> it.suite().base().unequalData().test(it.row().method()) && !outgrewItsEdit(it));
 
     public static final Rule<GrownRow> EDITED_TEST = new Rule<>(
             "edited test",
@@ -48,6 +58,17 @@ public final class OtherWork {
             it -> it.suite().requests().mayExplain(it.row()));
 
     private OtherWork() {}
+
+    /** Whether either commit's two runs of a row differ by over 2 %, and by over a tenth of its growth. */
+    public static boolean varies(JudgedTest first, JudgedTest second) {
+        Measure work = Measure.steady(Metric.INSTRUCTIONS);
+        double before = first.meanBefore(work).map(OwnGrowth::value).orElse(0.0);
+        double after = OwnGrowth.value(first.mean(work));
+        double spread = Math.max(
+                Math.abs(second.meanBefore(work).map(OwnGrowth::value).orElse(before) - before),
+                Math.abs(OwnGrowth.value(second.mean(work)) - after));
+        return spread > Math.max(before / 50, (after - before) / 10);
+    }
 
     static Waiver waiverOfFailure(GrownRow grown) {
         return grown.changes().isRepaired(grown.row()) ? Waiver.REPAIRED : Waiver.UNFINISHED;

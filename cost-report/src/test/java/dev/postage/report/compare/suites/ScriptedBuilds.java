@@ -271,7 +271,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         String kind =
                 selection.agent().isEmpty() ? " plain" : selection.classes().isEmpty() ? again : " narrow";
         boolean alone = selection.agent().isEmpty() && !selection.classes().isEmpty();
-        return Stream.of(alone ? " alone" : kind, kind, again, "")
+        boolean seeded =
+                selection.agent().stream().anyMatch(agent -> agent.options().contains("seeds=fixed"));
+        return Stream.of(alone ? " alone" : seeded ? " seeded" : kind, kind, again, "")
                 .flatMap(suffix -> Stream.ofNullable(script.get(commit.name() + suffix)))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("the script has no run of " + commit.name()));

@@ -92,6 +92,10 @@ record ScriptedCode(Set<String> changes) {
         ClassWriter type = type(test.className(), test.sourceFile(), false);
         // classes of the same shape would look renamed
         type.visitField(0, test.name(), "I", null, null);
+        if (test.is("random") || test.is("clock")) {
+            String source = test.is("random") ? "util/concurrent/ThreadLocalRandom" : "security/SecureRandom";
+            type.visitField(0, "source", "Ljava/" + source + ";", null, null);
+        }
         MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "runs", "()V", null, null);
         String constant = test.name() + (test.is("edited") || test.is("recompiled"));
         if (test.is("inlines")) {

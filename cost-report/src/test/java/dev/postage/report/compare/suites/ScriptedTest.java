@@ -57,6 +57,7 @@ import java.util.stream.Stream;
  *   <li>{@code inlines}: it has a copy of {@code m0}; {@code inlines=2}: of its changed version
  *   <li>{@code beside-edit}: another test in the Kotlin file of such a test is edited
  *   <li>{@code mockito=N}: the part of its {@code mocks} that is that library's own code
+ *   <li>{@code random}, {@code clock}: its class has a source of data that can be seeded, or one that cannot
  *   <li>{@code untotalled}: the cost of its methods with their callees is unknown
  *   <li>{@code arguments=N}: the digest of its arguments; {@code loop=N}: the instructions of the test method itself
  * </ul>
@@ -82,7 +83,7 @@ record ScriptedTest(String name, Map<String, Long> words) {
             "((set-up|thread|started|first|cheapest):)?([a-z]|t\\d+|" + CALL + "|" + String.join("|", METRICS)
                     + "|own|json-(api|bind)|objects|bytes|once|runs|peak|edited|recompiled|nested|fails|hangs|skipped|retried|lost"
                     + "|overflows|uncounted|exact|mocks|whole|incidental|turns|locks|shared|mock.calls"
-                    + "|thrown|frames|inlines|beside-edit|mockito"
+                    + "|thrown|frames|random|clock|inlines|beside-edit|mockito"
                     + "|endpoint|direct|untotalled|arguments|loop|lambda|throughout|waitless|jvms|async|throws)");
 
     /** Semicolons separate the tests. */

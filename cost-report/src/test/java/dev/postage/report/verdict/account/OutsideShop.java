@@ -66,8 +66,8 @@ record OutsideShop(Path folder) {
     /** The same between two commits. */
     String betweenCommits(SampleSuite before, SampleSuite now) throws IOException, LimitException {
         Optional<SavedSuite> saved = Optional.of(SuiteBaseline.of(before.read(folder)));
-        BaseCommit base =
-                new BaseCommit("base", Map.of(), row -> false, row -> false, Map.of(), Set.of(), InlinedChanges.NONE);
+        BaseCommit base = new BaseCommit(
+                "base", Map.of(), row -> false, row -> false, row -> false, Map.of(), Set.of(), InlinedChanges.NONE);
         return describe(
                 SuiteGate.judge(now.read(folder), saved, base, new Rerun.NotTried(), List.of(), /* strict= */ false));
     }
