@@ -178,11 +178,16 @@ public record HotMethod(
 
     /** Those of a report; none unless it compares two commits. */
     public static List<HotMethod> in(ReportDocument report) {
-        List<HotMethod> all = report.upgrade().map(Upgrade::hotMethods).orElse(List.of());
-        return all.stream().map(method -> method.beside(all)).toList();
+        return Finding.in(report).stream()
+                .filter(HotMethod.class::isInstance)
+                .map(HotMethod.class::cast)
+                .toList();
     }
 
-    /** A method that is hot by its name is checked by the calls of all its overloads. */
+    /**
+     * A method that is hot by its name is checked by the calls of all its overloads. A changed callee that its calls
+     * have missed only needs a check if it {@linkplain UnreachedCallee#mayBreakLimit may break a limit}.
+     */
     @Override
     public HotMethod beside(List<? extends Finding> all) {
         String name = method.qualifiedName();
@@ -195,7 +200,12 @@ public record HotMethod(
                 result = result.plus(new HotMethod(method, List.of(), List.of(), other.checked, List.of(), other.ran));
             }
         }
-        return result;
+        List<String> needed = affected.stream()
+                .filter(each -> !changes.contains(each)
+                        || each.equals(name + method.descriptor())
+                        || new UnreachedCallee(each, all).mayBreakLimit(this))
+                .toList();
+        return new HotMethod(method, result.costs, needed, result.checked, changes, result.ran);
     }
 
     @Override

@@ -54,7 +54,8 @@ public record ExitPolicy(
             new Rule<>(
                     "unchecked hot method",
                     "A hot method may call changed code, and no test checked it. Or no compared call of it ran a changed"
-                            + " method that it reaches by direct calls, or that ran on its path at the base.",
+                            + " method that was on its path at the base, or a direct callee that has grown in other"
+                            + " tests by more than the hot method may.",
                     ExitPolicy::uncheckedHotMethod),
             new Rule<>(
                     "missing module",

@@ -139,12 +139,7 @@ public final class HotRules {
         }
 
         private Allowance small() {
-            Bound.Growth bound = (Bound.Growth) check.limit().bound();
-            return Allowance.of(
-                    new Bound.Growth(
-                            metric() == Metric.BLOCKS ? BigDecimal.valueOf(OBJECT_PERCENT) : bound.percent(),
-                            metric() == Metric.INSTRUCTIONS ? BigDecimal.valueOf(INSTRUCTION_FLOOR) : bound.floor()),
-                    check.before().orElseThrow());
+            return allowance(check.limit(), check.before().orElseThrow());
         }
     }
 
@@ -155,6 +150,22 @@ public final class HotRules {
     record Runs(LimitCheck first, LimitCheck second) {}
 
     private HotRules() {}
+
+    /** Whether a call with this mean cost may add so much more, without {@code --strict}. */
+    public static boolean allows(Metric metric, Amount mean, long added) {
+        return allowance(Limit.defaultsFor(List.of(metric)).get(0), mean)
+                .permits(new Amount(mean.difference() + added * mean.messages(), mean.messages()));
+    }
+
+    private static Allowance allowance(Limit limit, Amount before) {
+        Bound.Growth bound = (Bound.Growth) limit.bound();
+        MetricId metric = limit.measure().id();
+        return Allowance.of(
+                new Bound.Growth(
+                        metric == Metric.BLOCKS ? BigDecimal.valueOf(OBJECT_PERCENT) : bound.percent(),
+                        metric == Metric.INSTRUCTIONS ? BigDecimal.valueOf(INSTRUCTION_FLOOR) : bound.floor()),
+                before);
+    }
 
     /** Only the calls that throw get the wide limit, so one bad message does not loosen that of many good ones. */
     private static boolean isInErrorPath(Growth growth) {

@@ -118,7 +118,8 @@ final class ShardsTest {
         String both = "a=9k m0=5k m1=1k; b=9k m0=5k m2=1k";
         String apart = "a=9k m0=5k m1=1k; b=9k m2=1k";
         ReportDocument checked = merge(shards(Map.of("change", "m1 m2", "hot", "m0 m1 m2", "base", both, "now", both)));
-        List<ReportDocument> missed = shards(Map.of("change", "m1 m2", "hot", "m0 m1 m2", "base", apart, "now", apart));
+        String grown = "a=9k m0=5k m1=1k; b=9k m2=1300";
+        List<ReportDocument> missed = shards(Map.of("change", "m1 m2", "hot", "m0 m1 m2", "base", apart, "now", grown));
 
         assertThat(checked.exitCode()).isZero();
         assertThat(HotMethod.in(checked).get(0).missedChanges()).isEmpty();

@@ -166,7 +166,8 @@ public final class HotSections {
                 missed.stream().filter(each -> !each.contains("(")).toList();
         String start = "The hot method " + name + " was NOT CHECKED: ";
         if (method.costs().stream().allMatch(cost -> cost.before().isEmpty())) {
-            return start + "it may call changed code, but no test calls it at both commits. Merge a test of it first.";
+            return start + "it may call changed code, but no test calls it at both commits with the same data."
+                    + " Merge such a test first.";
         }
         return ranAtBase.isEmpty()
                 ? start + "none of its calls in a compared test reached the change in " + listed(missed.stream())
