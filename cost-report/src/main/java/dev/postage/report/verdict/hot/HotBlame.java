@@ -45,6 +45,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 .map(this::causeIn)
                 .or(this::library)
                 .or(() -> largestOnPath(grown))
+                .or(() -> withNewCall(grown))
                 .or(this::likeliest);
     }
 
@@ -96,6 +97,15 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 .max(Comparator.comparingDouble(this::shareOfEdit))
                 .filter(method -> together)
                 .map(this::causeIn);
+    }
+
+    /** Its new calls do not explain the growth, but it has grown by enough, as when its old lines now run more often. */
+    private Optional<HotCause> withNewCall(List<EditedMethod> grown) {
+        return innermost(grown.stream()
+                        .filter(method ->
+                                !linesWithNewCall(method).isEmpty() && accounts(sample.growth(method.key(), metric)))
+                        .toList())
+                .map(method -> HotCause.whole(method.change(), /* measured= */ false));
     }
 
     /** What a library asks of the JDK is not measured, so any growth of its own code points to it. */
@@ -169,7 +179,8 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
 
     /** Other arguments do not make an allocation new, but another condition on its line can let it run more often. */
     private boolean isOldAllocation(EditedMethod method, SourceSite site) {
-        return method.changedLines().contains(site.line())
+        return site.callee().endsWith("#<init>")
+                && method.changedLines().contains(site.line())
                 && !method.branchingLine().equals(Optional.of(site.line()))
                 && edits.alreadyAllocated(method, site.callee().replace("#<init>", ""));
     }
@@ -246,7 +257,8 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         double growth = sample.growth(method.key(), metric);
         return sites.keySet().stream()
                 .filter(site -> site.line() == line && accounts(cost.applyAsDouble(site)))
-                .max(Comparator.comparingDouble((SourceSite site) -> -Math.abs(cost.applyAsDouble(site) - growth))
+                .max(Comparator.comparing((SourceSite site) -> !isOldAllocation(method, site))
+                        .thenComparingDouble(site -> -Math.abs(cost.applyAsDouble(site) - growth))
                         .thenComparingDouble(cost)
                         .thenComparing(SourceSite::callee))
                 .map(Actions::describeCall)

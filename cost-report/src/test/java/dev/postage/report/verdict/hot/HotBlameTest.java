@@ -45,7 +45,7 @@ final class HotBlameTest {
             """;
     private static final Pattern METHOD =
             Pattern.compile("void (\\w+)\\(.* // (\\d+|new)(?: \\(own (\\d+)\\))? -> (\\d+)");
-    private static final Pattern CALL = Pattern.compile("// ([\\w.]+#\\S+) (\\d+)");
+    private static final Pattern CALL = Pattern.compile("(?://|,) ([\\w.]+#\\S+) (\\d+)");
 
     @TempDir
     private Path folder;
@@ -117,7 +117,8 @@ final class HotBlameTest {
                             method,
                             oneCall(story, totals.group(2)).plus(MethodCost.event(BaseCommit.OWN_INSTRUCTIONS, own)));
                 }
-            } else if (call.find()) {
+            }
+            while (call.find()) {
                 SourceSite site = new SourceSite("Shop.java", line, "", call.group(1));
                 later.merge(
                         method,

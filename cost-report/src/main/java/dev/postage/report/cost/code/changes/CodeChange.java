@@ -11,7 +11,8 @@ import java.util.Optional;
  *
  * @param key as in {@link MethodCode}; a removed method has an empty descriptor
  * @param sourceFile the file name without folders; empty if it is unknown
- * @param line the changed line that most likely costs more, or else the method's first line; 0 if it is unknown
+ * @param line the changed line that most likely costs more, or else the one after a deletion, or else the method's
+ *     first line; 0 if it is unknown
  * @param ofTests whether it is part of the project's tests
  * @param callsMore whether it has a call or an allocation that it did not have
  * @param redirect the token of the new call, if the edit has only put that call in place of others

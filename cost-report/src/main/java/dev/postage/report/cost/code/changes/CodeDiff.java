@@ -9,6 +9,7 @@ import dev.postage.report.cost.code.classes.MethodDigester;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -205,8 +206,8 @@ public final class CodeDiff {
                 .filter(line -> line.calls().stream().anyMatch(newCalls::contains))
                 .sorted(Comparator.comparing(
                         line -> line.calls().stream().filter(newCalls::contains).allMatch(LOOP_CALLS::contains)));
-        int line = firstNumber(
-                Stream.of(calling, newLines.stream(), now.lines().stream()).flatMap(lines -> lines));
+        int line = firstNumber(Stream.of(calling, newLines.stream(), afterDeletion(before, now), now.lines().stream())
+                .flatMap(lines -> lines));
         Kind kind = switch (now.key().name()) {
             case MethodCode.LIBRARY -> Kind.LIBRARY;
             case MethodCode.DECLARATION, MethodCode.MEMBERS, MethodCode.FILE -> Kind.DECLARATION;
@@ -222,6 +223,13 @@ public final class CodeDiff {
                 redirect(before, now, newCalls),
                 // a library also does more whenever its callers ask for more, so its cost is no evidence against it
                 before.cost().filter(any -> kind != Kind.LIBRARY));
+    }
+
+    /** The lines from the first place where a method differs; none unless it has lost lines. */
+    private static Stream<SourceLine> afterDeletion(SavedMethod before, MethodCode now) {
+        List<String> old = before.lineTokens();
+        int first = Arrays.mismatch(old.toArray(), now.lineTokens().toArray());
+        return old.size() > now.lines().size() ? now.lines().stream().skip(first) : Stream.empty();
     }
 
     private static Optional<String> redirect(SavedMethod before, MethodCode now, List<String> newCalls) {
