@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the changed line or library that has added to one metric of a {@link HotSample}. */
@@ -60,7 +59,8 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
     private Optional<EditedMethod> innermost(List<EditedMethod> methods) {
         boolean explained = methods.stream()
                 .anyMatch(method -> isOnPath(method)
-                        && (method.onlyInserts() || !linesWithNewCall(method).isEmpty())
+                        && (method.onlyInserts()
+                                || !edits.linesWithNewCall(method).isEmpty())
                         && accounts(onChangedLines(method)));
         return methods.stream()
                 .min(Comparator.comparing((EditedMethod method) -> explained && !isOnPath(method))
@@ -102,8 +102,8 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
     /** Its new calls do not explain the growth, but it has grown by enough, as when its old lines now run more often. */
     private Optional<HotCause> withNewCall(List<EditedMethod> grown) {
         return innermost(grown.stream()
-                        .filter(method ->
-                                !linesWithNewCall(method).isEmpty() && accounts(sample.growth(method.key(), metric)))
+                        .filter(method -> !edits.linesWithNewCall(method).isEmpty()
+                                && accounts(sample.growth(method.key(), metric)))
                         .toList())
                 .map(method -> HotCause.whole(method.change(), /* measured= */ false));
     }
@@ -228,7 +228,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
         double growth = sample.growth(method.key(), metric);
         Map<Integer, Double> all = byLine(method);
         Set<Integer> changed = byChangedLine(method).keySet();
-        Set<Integer> withNewCall = linesWithNewCall(method);
+        Set<Integer> withNewCall = edits.linesWithNewCall(method);
         boolean onChangedLines = Shares.accountsFor(onChangedLines(method), growth);
         return all.keySet().stream()
                 .filter(line -> changed.contains(line)
@@ -239,15 +239,6 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 .min(Comparator.comparing((Integer line) -> !Shares.accountsFor(all.get(line), growth))
                         .thenComparing(line -> !withNewCall.contains(line))
                         .thenComparingDouble(line -> Math.abs(all.get(line) - growth)));
-    }
-
-    private Set<Integer> linesWithNewCall(EditedMethod method) {
-        return edits.changes().stream()
-                .filter(change -> change.callsMore()
-                        && change.key().className().equals(method.change().key().className()))
-                .map(CodeChange::line)
-                .filter(method.lines()::contains)
-                .collect(Collectors.toSet());
     }
 
     /** The line may have an old call that costs more, so this takes the one that costs about what was added. */

@@ -6,8 +6,10 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.code.changes.BuiltCode;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.code.changes.Edits;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.code.marks.HotPath;
 import dev.postage.report.cost.methods.MethodCost;
@@ -77,17 +79,23 @@ final class HotBlameTest {
     @ParameterizedTest
     @MethodSource("cases")
     void blames(Case story) throws Exception {
-        SavedSuite base = SuiteBaseline.of(side(story, "$1"));
+        SuiteCost earlier = side(story, "$1");
+        SavedSuite base = SuiteBaseline.of(earlier);
         SuiteCost now = side(story, "$2");
         SuiteChanges changes = new SuiteChanges(
                 base, new SuiteJudge(Optional.of(base), List.of()).judge(now), Set.of(), InlinedChanges.NONE);
+        Edits edits = BuiltCode.of(classesOf(earlier)).editsIn(classesOf(now));
         Metric metric = story.countsObjects() ? Metric.BLOCKS : Metric.INSTRUCTIONS;
 
-        assertThat(new HotBlame(sampleOf(story), metric, new Edits(base.code(), now.code()), changes)
+        assertThat(new HotBlame(sampleOf(story), metric, edits, changes)
                         .cause()
                         .map(HotBlameTest::describe)
                         .orElse("nothing"))
                 .isEqualTo(story.keys.get("blames"));
+    }
+
+    private static Map<String, List<CompiledClass>> classesOf(SuiteCost suite) {
+        return Map.of("", suite.code().files().loaded());
     }
 
     private SuiteCost side(Case story, String side) throws IOException {

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  */
 public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
     /** As in {@link SavedMethod}. */
-    public record Method(String name, String digest, String lines) {}
+    public record Method(String name, String digest, String lines, String calls) {}
 
     /** Digests the classes of each module. */
     public static BuiltCode of(Map<String, List<CompiledClass>> classes) {
@@ -37,7 +37,8 @@ public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
                         .add(new Method(
                                 SourceNames.stable(method.key().name()),
                                 method.digest(),
-                                String.join("", method.lineTokens())))));
+                                String.join("", method.lineTokens()),
+                                String.join("", method.calls())))));
         all.replaceAll((name, methods) -> methods.stream()
                 .sorted(Comparator.comparing(Method::name).thenComparing(Method::digest))
                 .distinct()
@@ -69,8 +70,8 @@ public record BuiltCode(Map<String, Map<String, List<Method>>> modules) {
 
     private static List<SavedMethod> outlines(List<Method> methods) {
         return methods.stream()
-                .map(method ->
-                        new SavedMethod(method.name(), "", method.digest(), "", method.lines(), "", Optional.empty()))
+                .map(method -> new SavedMethod(
+                        method.name(), "", method.digest(), "", method.lines(), method.calls(), Optional.empty()))
                 .toList();
     }
 }

@@ -84,10 +84,9 @@ public final class ChangedMethods {
         Set<String> names = before.stream().map(SavedMethod::name).collect(Collectors.toSet());
         Set<String> present = identities.get(SourceNames.stable(type.name()));
         // an overload is new if the others of its name are still there
-        Set<String> replaced = before.stream()
+        List<SavedMethod> replaced = before.stream()
                 .filter(each -> !present.contains(CodeDiff.identity(each)))
-                .map(SavedMethod::name)
-                .collect(Collectors.toSet());
+                .toList();
         boolean otherFields = type.methods().stream()
                 .anyMatch(
                         it -> it.key().name().equals(MethodCode.DECLARATION) && !known.contains(CodeDiff.identity(it)));
@@ -117,9 +116,15 @@ public final class ChangedMethods {
         return before.contains(SourceNames.stable(method.key().name()));
     }
 
-    private static CodeChange change(MethodCode method, Set<String> before) {
-        CodeChange.Kind kind = existed(method, before) ? CodeChange.Kind.CHANGED : CodeChange.Kind.ADDED;
-        int line = method.lines().get(0).number();
+    private static CodeChange change(MethodCode method, List<SavedMethod> replaced) {
+        List<SavedMethod> versions =
+                replaced.stream().filter(old -> old.hasNameOf(method)).toList();
+        CodeChange.Kind kind = versions.isEmpty() ? CodeChange.Kind.ADDED : CodeChange.Kind.CHANGED;
+        int line = (versions.size() == 1
+                        ? CodeDiff.afterDeletion(versions.get(0), method).findFirst()
+                        : Optional.<MethodCode.SourceLine>empty())
+                .orElse(method.lines().get(0))
+                .number();
         return new CodeChange(
                 kind, method.key(), method.sourceFile(), line, false, false, Optional.empty(), Optional.empty());
     }

@@ -226,7 +226,7 @@ public final class CodeDiff {
     }
 
     /** The lines from the first place where a method differs; none unless it has lost lines. */
-    private static Stream<SourceLine> afterDeletion(SavedMethod before, MethodCode now) {
+    static Stream<SourceLine> afterDeletion(SavedMethod before, MethodCode now) {
         List<String> old = before.lineTokens();
         int first = Arrays.mismatch(old.toArray(), now.lineTokens().toArray());
         return old.size() > now.lines().size() ? now.lines().stream().skip(first) : Stream.empty();

@@ -135,15 +135,32 @@ public final class Edits {
 
     /** Whether the class of an edited method already allocated this type, and on at least as many lines as now. */
     public boolean alreadyAllocated(EditedMethod method, String type) {
-        String owner = method.change().key().className();
         String token = MethodDigester.tokenOfAllocation(type);
-        long before = saved.getOrDefault(SourceNames.stable(owner), List.of()).stream()
-                .mapToLong(each -> Collections.frequency(each.callTokens(), token))
-                .sum();
-        long now = classes.get(owner).methods().stream()
-                .mapToLong(each -> Collections.frequency(each.calls(), token))
-                .sum();
-        return before > 0 && now <= before;
+        String owner = method.change().key().className();
+        return !newCallsIn(owner).contains(token)
+                && classes.get(owner).methods().stream()
+                        .anyMatch(each -> each.calls().contains(token));
+    }
+
+    /** Its changed lines with a call or an allocation of which its class now has more than before. */
+    public Set<Integer> linesWithNewCall(EditedMethod method) {
+        String owner = method.change().key().className();
+        List<String> added = newCallsIn(owner);
+        return classes.get(owner).methods().stream()
+                .flatMap(each -> each.lines().stream())
+                .filter(line ->
+                        method.changedLines().contains(line.number()) && !Collections.disjoint(line.calls(), added))
+                .map(MethodCode.SourceLine::number)
+                .collect(Collectors.toSet());
+    }
+
+    private List<String> newCallsIn(String className) {
+        List<String> calls = classes.get(className).methods().stream()
+                .flatMap(each -> each.calls().stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+        saved.getOrDefault(SourceNames.stable(className), List.of())
+                .forEach(old -> old.callTokens().forEach(calls::remove));
+        return calls;
     }
 
     public Renames renames() {
