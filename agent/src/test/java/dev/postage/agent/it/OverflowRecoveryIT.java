@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OverflowRecoveryIT {
     private static final long ROUNDS = 40;
 
-    /** On its way back, {@code climb} tries one more call at each depth, so each frame of the agent overflows in turn. */
+    /** On its way back, {@code climb} calls once more at each depth, so each frame of the agent overflows in turn. */
     private static final String MAIN = """
             public class Pit {
                 static int fall(int depth) { return fall(depth + 1) + twice(depth); }

@@ -32,10 +32,9 @@ public final class HotCosts {
                     .forEach(cost -> rows.merge(MethodWorkload.BACKGROUND, MethodCost.of(cost), MethodCost::plus));
         }
         rows.values().removeIf(cost -> cost.calls() == 0);
-        Optional<Cost> all = rows.values().stream()
-                .reduce(MethodCost::plus)
-                .filter(any -> rows.size() > 1)
-                .map(sum -> costOf("all tests", sum));
+        Optional<Cost> all = rows.size() > 1
+                ? rows.values().stream().reduce(MethodCost::plus).map(sum -> costOf("all tests", sum))
+                : Optional.empty();
         Optional<Cost> costliest = rows.keySet().stream()
                 .map(name -> costOf(name, rows.get(name)))
                 .max(Comparator.comparing(cost -> cost.after().perCall(Metric.INSTRUCTIONS)));

@@ -184,28 +184,9 @@ public record HotMethod(
                 .toList();
     }
 
-    /**
-     * A method that is hot by its name is checked by the calls of all its overloads. A changed callee that its calls
-     * have missed only needs a check if it {@linkplain UnreachedCallee#mayBreakLimit may break a limit}.
-     */
     @Override
     public HotMethod beside(List<? extends Finding> all) {
-        String name = method.qualifiedName();
-        boolean byName = affected.contains(name) && !affected.contains(name + method.descriptor());
-        HotMethod result = this;
-        for (Finding each : all) {
-            if (byName
-                    && each instanceof HotMethod other
-                    && other.method.qualifiedName().equals(name)) {
-                result = result.plus(new HotMethod(method, List.of(), List.of(), other.checked, List.of(), other.ran));
-            }
-        }
-        List<String> needed = affected.stream()
-                .filter(each -> !changes.contains(each)
-                        || each.equals(name + method.descriptor())
-                        || new UnreachedCallee(each, all).mayBreakLimit(this))
-                .toList();
-        return new HotMethod(method, result.costs, needed, result.checked, changes, result.ran);
+        return new HotCoverage(this, all).settled();
     }
 
     @Override

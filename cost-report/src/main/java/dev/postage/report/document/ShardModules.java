@@ -85,8 +85,9 @@ public final class ShardModules {
             return Optional.of(" has a test that costs more, and only another shard ran the changed library or code"
                     + " that may explain it. Run postage compare without --shard to decide.");
         }
-        return Optional.of(" has only new tests, in all shards. Run postage compare without --shard to decide.")
-                .filter(any -> module.hasReplacedAllTests());
+        return module.hasReplacedAllTests()
+                ? Optional.of(" has only new tests, in all shards. Run postage compare without --shard to decide.")
+                : Optional.empty();
     }
 
     private String lossOf(String module) {

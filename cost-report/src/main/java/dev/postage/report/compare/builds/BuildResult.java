@@ -44,7 +44,7 @@ public record BuildResult(
      * @param module the folder of its module
      * @param className binary name of its class
      * @param name starts with the method's name, such as {@code adds(int)[2]}; anything else for a whole class
-     * @param message why it failed or was skipped; may be empty. A stack trace follows if the stack or the heap was full
+     * @param message why it failed or was skipped; may be empty. A stack trace follows if the stack or heap was full
      */
     public record Outcome(Path module, String className, String name, Status status, String message) {}
 

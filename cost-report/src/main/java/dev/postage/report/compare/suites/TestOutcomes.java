@@ -58,8 +58,8 @@ public record TestOutcomes(
                 .findFirst()
                 .map(test -> passed.contains(test)
                         ? Trouble.UNCOUNTABLE + ", such as " + test.className()
-                                + ". The agent does not know their test framework, so add a test in JUnit, TestNG, Spock"
-                                + " or Kotest"
+                                + ". The agent does not know their test framework, so add a test in JUnit, TestNG,"
+                                + " Spock or Kotest"
                         : "has no test that passes. " + test.className() + " fails with " + failures.get(test));
     }
 

@@ -53,9 +53,9 @@ public record ExitPolicy(
                     it -> it.allChanges && !it.uncheckedMethods.isEmpty()),
             new Rule<>(
                     "unchecked hot method",
-                    "A hot method may call changed code, and no test checked it. Or no compared call of it ran a changed"
-                            + " method that was on its path at the base, or a direct callee that has grown in other"
-                            + " tests by more than the hot method may.",
+                    "A hot method may call changed code, and no test checked it. Or no compared call of it ran a"
+                            + " changed method that was on its path at the base, or a direct callee that has grown in"
+                            + " other tests by more than the hot method may.",
                     ExitPolicy::uncheckedHotMethod),
             new Rule<>(
                     "missing module",

@@ -99,7 +99,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 .map(this::causeIn);
     }
 
-    /** Its new calls do not explain the growth, but it has grown by enough, as when its old lines now run more often. */
+    /** A method with new calls that has grown by enough is a likely cause, even if those calls are cheap. */
     private Optional<HotCause> withNewCall(List<EditedMethod> grown) {
         return innermost(grown.stream()
                         .filter(method -> !edits.linesWithNewCall(method).isEmpty()

@@ -70,8 +70,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
      *     thread, which includes that many instructions outside the tests. {@code module} renames the module after the
      *     base, and {@code broken} lists the commits at which a second module does not compile. With {@code cached}, the
      *     base has yet to be built. Without {@code mixed}, only edited tests cost there what they did at the base.
-     *     {@code code} is like {@code change}, but applies to both commits. {@code files} has the paths that differ, and
-     *     {@code upgraded} a jar that the report lists as changed
+     *     {@code code} is like {@code change}, but applies to both commits. {@code files} has the paths that differ,
+     *     and {@code upgraded} a jar that the report lists as changed
      */
     ScriptedBuilds(Path scratch, Map<String, String> script) throws IOException {
         this.folder = Files.createTempDirectory(scratch, "builds");

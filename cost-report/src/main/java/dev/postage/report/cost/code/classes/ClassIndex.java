@@ -18,8 +18,8 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * The classes of a commit and their hierarchy. Names are internal ones, with slashes. Of two classes with the same name,
- * the first counts. A class is parsed when it is first needed. Not thread-safe.
+ * The classes of a commit and their hierarchy. Names are internal ones, with slashes. Of two classes with the same
+ * name, the first counts. A class is parsed when it is first needed. Not thread-safe.
  */
 public final class ClassIndex {
     private final SortedMap<String, Entry> own = new TreeMap<>();

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** How every format shows the {@link Finding}s of one kind in a report. Texts must be escaped before they are printed. */
+/** How every format shows the {@link Finding}s of one kind in a report. Texts must be escaped for printing. */
 public interface FindingView {
     /**
      * A finding that fails.
