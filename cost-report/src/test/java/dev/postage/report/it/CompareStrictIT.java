@@ -96,7 +96,7 @@ final class CompareStrictIT {
                 .filter(line -> line.startsWith("Postage-Accept:"))
                 .collect(Collectors.joining("\n"));
 
-        assertThat(lines).contains("Postage-Accept: app.Cart#grows, #log, #heavy +850%");
+        assertThat(lines).contains("Postage-Accept: app.Cart#heavy, #grows, #log +850%");
         assertThat(exitCodeWith(lines)).isZero();
         assertThat(exitCodeWith(lines.replace("850", "700"))).isEqualTo(3);
     }
