@@ -4,6 +4,9 @@ inputs:
   run:
     description: The arguments to pass to "postage", one per line. Use "compare" to check a pull request without any setup. The action adds the options that write its result files.
     default: bench-code
+  in-place:
+    description: With "compare", whether to run your own build in the working tree and count its tests, so that this step replaces your build step. Give its goals and options in "run", after "--".
+    default: "false"
   shard:
     description: With "compare", the share of the tests that this job takes, as in 2/8. A later job with "run" set to "merge", and the same name, collects the shards and comments.
     default: ""
@@ -20,7 +23,7 @@ inputs:
     description: Whether to post the result as a comment on the pull request. The job needs write permission for "pull-requests".
     default: "true"
   cache:
-    description: Whether to keep Postage's cache between jobs. It holds instrumented classes and the counts of base commits. If you set POSTAGE_CACHE, the action leaves that to you.
+    description: Whether to keep Postage's own jars and its cache between jobs. The cache holds instrumented classes and the counts of base commits. If you set POSTAGE_CACHE, the action leaves the cache to you.
     default: "true"
 outputs:
   exit-code:
@@ -58,16 +61,53 @@ runs:
         name: ${{ inputs.name }}${{ steps.job.outputs.artifact-suffix }}
         path: ${{ runner.temp }}/postage-unfinished.txt
         overwrite: true
-    - name: Build Postage
+    - name: Name Postage's jars
+      id: jars
+      continue-on-error: true
+      if: inputs.cache == 'true'
       shell: bash
       env:
         CHECKOUT: ${{ github.action_path }}
       run: |
-        "$CHECKOUT/postage" --version
+        # the action's ref can be a tag that moves, or empty
+        sources=$(cd "$CHECKOUT" && find pom.xml .mvn ./*/pom.xml ./*/src -type f -exec cksum {} + | LC_ALL=C sort)
+        sum=$({ echo "$sources"; cat "${JAVA_HOME:-}/release" 2>/dev/null || true; } | cksum)
+        printf 'archive=%s\nkey=%s\n' "$RUNNER_TEMP/postage-jars-${sum%% *}.tar" "postage-jars-$RUNNER_OS-${sum%% *}" >>"$GITHUB_OUTPUT"
+    - name: Restore Postage's jars
+      continue-on-error: true
+      if: steps.jars.outputs.key != ''
+      uses: actions/cache/restore@v6
+      with:
+        path: ${{ steps.jars.outputs.archive }}
+        key: ${{ steps.jars.outputs.key }}
+    - name: Build Postage
+      id: build
+      shell: bash
+      env:
+        CHECKOUT: ${{ github.action_path }}
+        ARCHIVE: ${{ steps.jars.outputs.archive }}
+        IN_PLACE: ${{ inputs.in-place }}
+      run: |
+        # -m makes the jars newer than the sources, or the script would build them again
+        [ ! -f "${ARCHIVE:-}" ] || (cd "$CHECKOUT" && tar -xmf -) <"$ARCHIVE" || rm -f "$CHECKOUT/distribution/target/postage.jar"
+        if ! "$CHECKOUT/postage" --version; then
+          [ "${IN_PLACE:-false}" != false ] || exit 1
+          echo broken=true >>"$GITHUB_OUTPUT"
+        elif [ -n "${ARCHIVE:-}" ] && [ ! -f "$ARCHIVE" ]; then
+          (cd "$CHECKOUT" && tar -cf - distribution/target/postage{,.jar} fixtures/target/{*.jar,*lib*}) >"$ARCHIVE" &&
+            echo packed=true >>"$GITHUB_OUTPUT" || rm -f "$ARCHIVE"
+        fi
+    - name: Save Postage's jars
+      continue-on-error: true
+      if: steps.build.outputs.packed == 'true'
+      uses: actions/cache/save@v6
+      with:
+        path: ${{ steps.jars.outputs.archive }}
+        key: ${{ steps.jars.outputs.key }}
     - name: Name the cache
       id: cache
       continue-on-error: true
-      if: inputs.cache == 'true' && !startsWith(inputs.run, 'merge')
+      if: inputs.cache == 'true' && !startsWith(inputs.run, 'merge') && steps.build.outputs.broken == ''
       shell: bash
       env:
         CHECKOUT: ${{ github.action_path }}
@@ -110,6 +150,8 @@ runs:
       env:
         CHECKOUT: ${{ github.action_path }}
         RUN: ${{ inputs.run }}
+        IN_PLACE: ${{ inputs.in-place }}
+        BROKEN: ${{ steps.build.outputs.broken }}
         SHARD: ${{ inputs.shard }}
         REQUIRE_SHARDS: ${{ inputs.require-shards }}
         CACHE: ${{ steps.cache.outputs.folder }}
@@ -117,13 +159,14 @@ runs:
       run: |
         [ -z "${CACHE:-}" ] || export POSTAGE_CACHE=$CACHE
         # the project's build must not see these, or they could become part of a cache key
-        export -n CHECKOUT RUN CACHE NAME SHARD REQUIRE_SHARDS
+        export -n CHECKOUT RUN IN_PLACE BROKEN CACHE NAME SHARD REQUIRE_SHARDS
         results=$RUNNER_TEMP/$NAME
         mkdir -p "$results"
         # an earlier step with this name may have passed
         rm -f "$results"/{result.json,report.html,comment.md,body.md,tests.xml}
         words=()
         while IFS= read -r word; do [ -z "${word// /}" ] || words+=("$word"); done <<<"$RUN"
+        [ "${IN_PLACE:-false}" = false ] || words=("${words[0]}" --in-place "${words[@]:1}")
         if [ -n "${SHARD:-}" ]; then
           words=("${words[0]}" --shard "$SHARD" "${words[@]:1}")
           # the merge writes one summary for all
@@ -138,23 +181,35 @@ runs:
             exit 0
           fi
         fi
+        files=(--json "$results/result.json" --markdown "$results/comment.md")
+        page=(-o "$results/report.html" --junit-xml "$results/tests.xml")
+        # reading a large result again takes seconds, but a command can write only one page
+        for ((end = 1; end < ${#words[@]}; end++)); do [ "${words[end]}" != -- ] || break; done
+        [[ ! ${words[0]} =~ ^(compare|merge)$ || -n ${SHARD:-} || ${words[*]:0:end} =~ \ (-o|--output|--junit-xml) ]] || files+=("${page[@]}")
+        command=("$CHECKOUT/postage" "${words[0]}" "${files[@]}" "${words[@]:1}")
+        if [ -n "${BROKEN:-}" ]; then
+          echo "::error::Postage could not be built or started, so your build runs without it. The reason is earlier in this log."
+          if [ -f pom.xml ]; then command=(./mvnw mvn); else command=(./gradlew gradle); fi
+          if [ -f "${command[0]}" ]; then command=(bash "${command[0]}"); else command=("${command[1]}"); fi
+          if ((end + 1 < ${#words[@]})); then command+=("${words[@]:end+1}"); else command+=(test); fi
+        fi
         code=0
         # without job control, the project's tests would inherit an ignored SIGINT
         set -m
-        "$CHECKOUT/postage" "${words[0]}" --json "$results/result.json" --markdown "$results/comment.md" "${words[@]:1}" </dev/null &
+        "${command[@]}" </dev/null &
         set +m
         postage=$!
         # a job that is cancelled or times out signals only this shell, and Postage should report what it has
         trap 'kill "$postage" 2>/dev/null && wait "$postage" || true' INT TERM
         wait "$postage" || code=$?
         trap - INT TERM
+        [ -z "${BROKEN:-}" ] || code=$((code == 0 ? 4 : 1))
         # an upload without files would leave the artifact of an earlier attempt in place
         echo "$code" >"$results/exit-code"
-        if [ -f "$results/result.json" ] && [ -z "${SHARD:-}" ]; then
-          page=(--quiet -o "$results/report.html" --junit-xml "$results/tests.xml")
+        if [ -f "$results/result.json" ] && [ ! -f "$results/tests.xml" ] && [ -z "${SHARD:-}" ]; then
           [[ $RUN != *--no-source* ]] || page+=(--no-source)
           # the command above has already written the job summary and the annotations
-          GITHUB_STEP_SUMMARY='' "$CHECKOUT/postage" merge "$results/result.json" "${page[@]}" || true
+          GITHUB_STEP_SUMMARY='' "$CHECKOUT/postage" merge "$results/result.json" --quiet "${page[@]}" || true
         fi
         printf 'exit-code=%s\nresults=%s\n' "$code" "$results" >>"$GITHUB_OUTPUT"
         if [ -d "${CACHE:-}" ]; then
@@ -200,6 +255,7 @@ runs:
         PULL_REQUEST: ${{ github.event.pull_request.number }}
         RESULTS: ${{ steps.measure.outputs.results }}
         CODE: ${{ steps.measure.outputs.exit-code }}
+        IN_PLACE: ${{ inputs.in-place }}
         LOG: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}
         NAME: ${{ inputs.name }}
         JOB: ${{ steps.job.outputs.id }}
@@ -217,8 +273,9 @@ runs:
         fi
         # the error itself stays in the log, where GitHub masks secrets
         if [ ! -f "$report" ] || [[ ${CODE:-0} != [0345] ]]; then
-          header+=("**Postage could not finish checking this commit${CODE:+ (exit code $CODE)}.**")
-          header+=("See [the job's log](${LOG:-}) for the error." "")
+          problem="Postage could not finish checking this commit"
+          [[ ${IN_PLACE:-false} = false || ${CODE:-} != 1 ]] || problem="The build failed"
+          header+=("**$problem${CODE:+ (exit code $CODE)}.**" "See [the job's log](${LOG:-}) for the error." "")
         fi
         { printf '%s\n' "${header[@]}"; [ ! -f "$report" ] || cat "$report"; } >"$body"
         comments=repos/$REPOSITORY/issues/$PULL_REQUEST/comments

@@ -38,7 +38,7 @@ final class ActionTest {
             #!/bin/sh
             echo "$1" >>calls
             [ -z "$GITHUB_STEP_SUMMARY" ] || echo "$1" >>"$GITHUB_STEP_SUMMARY"
-            [ "$2" != --json ] || touch "$3"
+            for word; do case $word in ./results/*) touch "$word" ;; esac; done
             [ -z "$CLASSES" ] || { mkdir -p "$POSTAGE_CACHE"; echo "$CLASSES" >"$POSTAGE_CACHE/a.program"; }
             """;
 
@@ -192,7 +192,7 @@ final class ActionTest {
                 .containsEntry("exit-code", "2");
         assertThat(folder.resolve("arguments"))
                 .content()
-                .endsWith("comment.md ./results-shards/a/result.json ./results-shards/b/result.json\n");
+                .endsWith("tests.xml ./results-shards/a/result.json ./results-shards/b/result.json\n");
     }
 
     @Test
@@ -237,15 +237,128 @@ final class ActionTest {
         assertThat(folder.resolve("summary")).hasContent("bench-code");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "compare, compare",
+        "merge a.json, merge",
+        "compare -- -o verify, compare",
+        "compare -o own.html, compare merge",
+        "compare --output=own.html -- verify, compare merge",
+        "merge a.json --junit-xml own.xml, merge merge"
+    })
+    void readsTheResultAgainOnlyIfTheCommandCannotWriteItsPage(String words, String calls) throws Exception {
+        script("postage", POSTAGE);
+
+        output("Measure", Map.of("RUN", words.replace(' ', '\n')));
+
+        assertThat(folder.resolve("calls")).hasContent(calls.replace(' ', '\n'));
+        assertThat(folder.resolve("results").toFile().list()).contains("result.json", "report.html", "tests.xml");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, tests.xml --in-place main -- verify", "false, tests.xml main -- verify"})
+    void passesInPlaceToPostageAndNotToTheBuild(String inPlace, String arguments) throws Exception {
+        script("postage", POSTAGE + "echo \"$*$IN_PLACE\" >arguments");
+
+        output("Measure", Map.of("RUN", "compare\nmain\n--\nverify", "IN_PLACE", inPlace));
+
+        assertThat(folder.resolve("arguments")).content().endsWith(arguments + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pom.xml, mvnw, compare main -- -B verify, 0, -B verify, 4",
+        "pom.xml, mvn, compare -- verify, 1, verify, 1",
+        "build.gradle, gradlew, compare -- build, 3, build, 1",
+        "build.gradle, gradle, compare, 0, test, 4"
+    })
+    void runsTheBuildAloneIfPostageIsBroken(
+            String buildFile, String tool, String words, int buildCode, String arguments, String exitCode)
+            throws Exception {
+        script("postage", "#!/bin/sh\nexit 1");
+        script(buildFile, "");
+        script(tool, "#!/bin/sh\necho \"$*\" >arguments; exit " + buildCode);
+        String broken = output("Build Postage", Map.of("IN_PLACE", "true")).getProperty("broken");
+
+        Properties result = outputOf(
+                "exec >log\n" + step("Measure"),
+                Map.of("RUN", words.replace(' ', '\n'), "IN_PLACE", "true", "BROKEN", broken));
+
+        assertThat(result).containsEntry("exit-code", exitCode);
+        assertThat(folder.resolve("arguments")).hasContent(arguments);
+        assertThat(folder.resolve("log")).content().startsWith("::error::Postage could not be built or started");
+    }
+
+    @Test
+    void stopsIfPostageIsBrokenAndTheBuildIsAnotherStep() throws Exception {
+        script("postage", "#!/bin/sh\nexit 1");
+
+        outputOf("(" + step("Build Postage") + ") || echo $? >code", Map.of("IN_PLACE", "false"));
+
+        assertThat(folder.resolve("code")).hasContent("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1, The build failed", "true, 4, Postage could not", "false, 1, Postage could not"})
+    void doesNotBlamePostageForARedBuild(String inPlace, String exitCode, String headline) throws Exception {
+        Files.createDirectory(folder.resolve("empty"));
+
+        commentCalls("postage", List.of(), Map.of("IN_PLACE", inPlace, "CODE", exitCode, "RESULTS", "empty"));
+
+        assertThat(folder.resolve("empty/body.md")).content().startsWith("<!-- postage -->\n**" + headline);
+    }
+
+    @Test
+    void aLaterJobBuildsNothingUntilASourceChanges() throws Exception {
+        assertThat(buildIn("first", "class A {}")).containsEntry("packed", "true");
+        // the jars of an earlier job are older than this job's sources
+        assertThat(buildIn("second", "class A {}")).isEmpty();
+        assertThat(folder.resolve("builds")).hasContent("first");
+        assertThat(folder.resolve("second/fixtures/target/lib-codec/a.jar")).exists();
+        assertThat(folder.resolve("second/fixtures/target/bench-lib/a.jar")).exists();
+
+        assertThat(buildIn("third", "class B {}")).containsEntry("packed", "true");
+        assertThat(folder.resolve("builds")).hasContent("first\nthird");
+    }
+
+    @Test
+    void buildsPostageIfTheSavedJarsAreDamaged() throws Exception {
+        buildIn("first", "class A {}");
+        run("for archive in *.tar; do echo damaged >$archive; done", Map.of());
+
+        buildIn("second", "class A {}");
+
+        assertThat(folder.resolve("builds")).hasContent("first\nsecond");
+    }
+
+    /** One job's steps around the real start script. The archive stays in the folder, as if it had been restored. */
+    private Properties buildIn(String checkout, String source) throws Exception {
+        script("mvn", """
+                #!/bin/bash
+                basename "$PWD" >>../builds
+                mkdir -p fixtures/target/{lib-codec,bench-lib}
+                touch distribution/target/postage{,.jar} fixtures/target/{fixtures-bench,{lib-codec,bench-lib}/a}.jar
+                """);
+        Files.copy(
+                Path.of("../postage"),
+                Files.createDirectory(folder.resolve(checkout)).resolve("postage"));
+        run(
+                "cd $CHECKOUT; mkdir -p .mvn a/src/main; touch {.,a}/pom.xml; echo \"$SOURCE\" >a/src/main/A.java",
+                Map.of("CHECKOUT", checkout, "SOURCE", source));
+        String archive =
+                output("Name Postage's jars", Map.of("CHECKOUT", checkout)).getProperty("archive");
+        return outputOf("exec 2>log\n" + step("Build Postage"), Map.of("CHECKOUT", checkout, "ARCHIVE", archive));
+    }
+
     @Test
     void writesThePageWithoutSourceIfTheCommandHasNone() throws Exception {
         script("postage", POSTAGE.replace("echo \"$1\" >>calls", "echo \"$*\" >>calls"));
 
-        output("Measure", Map.of("RUN", "compare\n--no-source"));
+        output("Measure", Map.of("RUN", "compare\n--no-source\n-o\nown.html"));
 
         assertThat(Files.readAllLines(folder.resolve("calls")))
                 .hasSize(2)
-                .allMatch(call -> call.endsWith("--no-source"));
+                .allMatch(call -> call.contains(" --no-source"));
     }
 
     @Test
@@ -303,6 +416,10 @@ final class ActionTest {
     }
 
     private Properties output(String step, Map<String, String> variables) throws Exception {
+        return outputOf(step(step), variables);
+    }
+
+    private Properties outputOf(String script, Map<String, String> variables) throws Exception {
         Path file = Files.writeString(folder.resolve("output"), "");
         Map<String, String> all = new HashMap<>(Map.of(
                 "CHECKOUT",
@@ -314,13 +431,13 @@ final class ActionTest {
                 "RUNNER_OS",
                 "Linux",
                 "GITHUB_OUTPUT",
-                "output",
+                file.toString(),
                 "GITHUB_STEP_SUMMARY",
                 "",
                 "POSTAGE_CACHE",
                 ""));
         all.putAll(variables);
-        runStep(step, all);
+        run(script, all);
         Properties output = new Properties();
         output.load(new StringReader(Files.readString(file)));
         return output;

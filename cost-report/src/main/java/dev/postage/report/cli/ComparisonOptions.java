@@ -79,6 +79,9 @@ final class ComparisonOptions {
             description = "Write the result as an HTML page.")
     private Optional<Path> page = Optional.empty();
 
+    @Option(names = "--junit-xml", paramLabel = "FILE", description = "Write the result as JUnit XML.")
+    private Optional<Path> junitXml = Optional.empty();
+
     @Option(names = "--no-source", description = PageSources.HELP)
     private boolean noSource;
 
@@ -103,7 +106,8 @@ final class ComparisonOptions {
                 .withoutSource(noSource)
                 .to(Format.JSON, json)
                 .to(Format.MARKDOWN, markdown)
-                .to(Format.PAGE, page);
+                .to(Format.PAGE, page)
+                .to(Format.JUNIT_XML, junitXml);
     }
 
     /** @throws IOException if one of the writer's files could not be written */
