@@ -57,6 +57,17 @@ class ManualLinksTest {
                 .hasSizeLessThanOrEqualTo(750);
     }
 
+    /** Without the script's JVM options, Postage takes more than twice the processor time. */
+    @Test
+    void everyRecipeStartsPostageWithItsScript() throws IOException {
+        Pattern recipe = Pattern.compile("(?ms)^ *```(yaml|groovy|kotlin)$.*?^ *```");
+        for (Path page : pages()) {
+            assertThat(recipe.matcher(Files.readString(page)).results().map(MatchResult::group))
+                    .as(page.toString())
+                    .noneMatch(Pattern.compile("-jar \\S*postage\\.jar").asPredicate());
+        }
+    }
+
     private static List<Path> pages() throws IOException {
         try (Stream<Path> files =
                 Files.find(ROOT, 12, (file, kind) -> file.toString().endsWith(".md"))) {
