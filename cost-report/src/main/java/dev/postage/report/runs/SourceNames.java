@@ -26,7 +26,7 @@ public final class SourceNames {
 
     /** The name of a class, type or method without its numbers. */
     public static String stable(String name) {
-        return STABLE.computeIfAbsent(name, any -> NUMBER.matcher(name).replaceAll("$1N"));
+        return STABLE.computeIfAbsent(name, numbered -> NUMBER.matcher(numbered).replaceAll("$1N"));
     }
 
     /** The name of the method that AspectJ has moved code out of; any other name stays as it is. */

@@ -47,9 +47,9 @@ public record AppliedLimits(List<Limit> applied, List<ReplacedLimit> replaced) {
 
     /** The default limits that the user's limits do not override. */
     static List<Limit> remainingDefaults(List<Limit> defaults, List<Limit> set) {
-        return defaults.stream()
-                .filter(limit -> set.stream().noneMatch(other -> sameKind(limit, other)))
-                .toList();
+        List<Limit> remaining = new ArrayList<>(defaults);
+        set.forEach(other -> remaining.removeIf(limit -> sameKind(limit, other)));
+        return remaining;
     }
 
     private static boolean sameKind(Limit one, Limit other) {

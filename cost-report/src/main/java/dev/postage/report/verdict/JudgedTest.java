@@ -85,9 +85,10 @@ public record JudgedTest(
 
     /** The baseline's entry for a limit on this phase. First runs are only ever compared with first runs. */
     public Optional<SavedSuite.Entry> entry(Phase phase) {
-        return compared().available(phase) == Phase.COLD
-                ? firstBefore.filter(entry -> cost.first().runs() > 0)
-                : laterBefore;
+        if (compared().available(phase) != Phase.COLD) {
+            return laterBefore;
+        }
+        return cost.first().runs() > 0 ? firstBefore : Optional.empty();
     }
 
     public Optional<Recorded> before(Phase phase) {

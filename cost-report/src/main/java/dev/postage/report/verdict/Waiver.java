@@ -52,6 +52,6 @@ public enum Waiver {
 
     /** Whether the reason that a check stores stands for this waiver. */
     public boolean explains(Optional<String> text) {
-        return text.filter(stored.asMatchPredicate()).isPresent();
+        return text.isPresent() && stored.matcher(text.get()).matches();
     }
 }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.postage.report.cost.code.changes.TestInputs;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.ProjectDigester;
+import dev.postage.report.cost.code.tests.TestCode;
 import dev.postage.report.cost.code.tests.TestData;
 import dev.postage.report.runs.MethodKey;
 import java.io.File;
@@ -136,11 +137,12 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
             resources.putAll(resourcesIn(folder));
         }
         resources.putAll(files(sources.resolve("resources")));
-        for (File folder : dataFolders(TestData.topFolders(classes))) {
+        TestCode code = new TestCode(classes);
+        for (File folder : dataFolders(code.topFolders())) {
             files(folder.toPath()).forEach((path, file) -> resources.putIfAbsent(folder.getName() + "/" + path, file));
         }
         return new TestData(
-                classes, resources.keySet(), path -> checksum(resources.get(path)), path -> start(resources.get(path)));
+                code, resources.keySet(), path -> checksum(resources.get(path)), path -> start(resources.get(path)));
     }
 
     /**
@@ -163,7 +165,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
     public List<Path> ownedByTests() throws IOException {
         Path main = module.resolve("src/main");
         Stream<Path> data =
-                dataFolders(TestData.topFolders(classes(true))).stream().map(File::toPath);
+                dataFolders(new TestCode(classes(true)).topFolders()).stream().map(File::toPath);
         return Stream.of(testFolders().stream(), Stream.of(module.resolve("src/test")), data)
                 .flatMap(some -> some)
                 .filter(folder -> !folder.startsWith(main) && !main.startsWith(folder))

@@ -13,25 +13,34 @@ import org.objectweb.asm.tree.MethodInsnNode;
 public enum RandomData {
     /** The sources that the agent can give fixed seeds. */
     SEEDABLE(
-            "net/jqwik/api/ForAll|io/kotest/property/|org/instancio/|net/datafaker/|kotlin/random/Random\\$Default"
-                    + "|java/util/concurrent/ThreadLocalRandom",
+            List.of(
+                    "net/jqwik/api/ForAll",
+                    "io/kotest/property/",
+                    "org/instancio/",
+                    "net/datafaker/",
+                    "kotlin/random/Random$Default",
+                    "java/util/concurrent/ThreadLocalRandom"),
             "java/util/(Splittable)?Random\\.<init>\\(\\)V|java/lang/(Strict)?Math\\.random\\(\\)D"
                     + "|java/util/Collections\\.shuffle\\(Ljava/util/List;\\)V"
                     + "|java/util/random/\\S+\\.(getDefault|of)\\(.*"),
 
     /** Those that it leaves alone. */
     UNSEEDABLE(
-            "java/security/SecureRandom|randomUUID|RandomStringUtils",
+            List.of("java/security/SecureRandom", "randomUUID", "RandomStringUtils"),
             "java/lang/System\\.(nanoTime|currentTimeMillis)\\(\\)J|java/time/\\w+\\.now\\(\\).*");
 
     /** Spares most classes from being parsed. */
-    private static final Pattern MAY_CALL = Pattern.compile("andom|shuffle|nanoTime|currentTimeMillis|java/time/");
+    private static final List<String> MAY_CALL =
+            List.of("andom", "shuffle", "nanoTime", "currentTimeMillis", "java/time/");
 
-    private final Pattern names;
+    /** Plain texts, because a pattern takes half a second to search the classes of a large suite. */
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<String> names;
+
     private final Pattern calls;
 
-    RandomData(String names, String calls) {
-        this.names = Pattern.compile(names);
+    RandomData(List<String> names, String calls) {
+        this.names = names;
         this.calls = Pattern.compile(calls);
     }
 
@@ -45,8 +54,8 @@ public enum RandomData {
 
     private boolean isUsedIn(CompiledClass type) {
         String constants = new String(type.bytes(), StandardCharsets.ISO_8859_1);
-        return names.matcher(constants).find()
-                || (MAY_CALL.matcher(constants).find()
+        return names.stream().anyMatch(constants::contains)
+                || (MAY_CALL.stream().anyMatch(constants::contains)
                         && type.parse().methods.stream()
                                 .flatMap(method -> Stream.of(method.instructions.toArray()))
                                 .anyMatch(node -> node instanceof MethodInsnNode call

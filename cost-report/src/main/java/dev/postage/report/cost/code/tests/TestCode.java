@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -32,13 +33,14 @@ import org.objectweb.asm.tree.MethodNode;
  * also depends on the order of tests. Each statement of the set-up belongs to the fields that it prepares, so that a test does not depend on
  * the fixtures of its neighbours. Not thread-safe.
  */
-final class TestCode {
+public final class TestCode {
     private static final Pattern SET_UP = Pattern.compile("/Before\\w*;");
     private static final Pattern PARAMETERS = Pattern.compile("\\$Parameters;|/DataPoints?;");
     private static final Pattern PROVIDER = Pattern.compile("/(DataProvider|Provide);");
     private static final Pattern NAMES_PROVIDER =
             Pattern.compile("(Method|Field|Arguments)Sources?;|testng/annotations/Test;|/ForAll;");
     private static final Pattern LISTS_VALUES = Pattern.compile("/(Csv|Value|Enum)Sources?;");
+    private static final Pattern HERE = Pattern.compile("^(file:)?(\\./)?");
     private static final Pattern STEP = Pattern.compile("^Lio/cucumber/java/\\w+/");
 
     /** Follows the name of a test, and stands for the sources of its arguments. */
@@ -48,19 +50,22 @@ final class TestCode {
     private final ClassIndex index;
     private final Map<MethodKey, Set<String>> steps = new HashMap<>();
 
-    TestCode(Collection<CompiledClass> classes) {
+    /** Indexes those of the classes that belong to tests. */
+    public TestCode(Collection<CompiledClass> classes) {
         List<CompiledClass> tests =
                 classes.stream().filter(CompiledClass::ofTests).toList();
         index = ClassIndex.of(tests.stream().map(CompiledClass::bytes));
         tests.forEach(this::add);
     }
 
-    /** All its string constants. */
-    Stream<String> texts() {
+    /** The first part of each of its string constants, if that were a relative path. */
+    public Set<String> topFolders() {
         return fragments.values().stream()
                 .flatMap(List::stream)
                 .distinct()
-                .flatMap(fragment -> fragment.texts.stream());
+                .flatMap(fragment -> fragment.texts.stream())
+                .map(text -> HERE.matcher(text).replaceFirst("").split("/", 2)[0])
+                .collect(Collectors.toSet());
     }
 
     /** The test, its helpers and its set-up. */

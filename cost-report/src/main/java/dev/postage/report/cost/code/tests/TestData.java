@@ -1,7 +1,6 @@
 package dev.postage.report.cost.code.tests;
 
 import dev.postage.report.cost.code.changes.TestInputs;
-import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.Digest;
 import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.runs.MethodKey;
@@ -55,18 +54,15 @@ public final class TestData {
     private final Map<String, Set<String>> byGroup = new HashMap<>();
 
     /**
-     * Indexes the test code and the test resources of a build.
+     * Indexes the test resources of a build.
      *
      * @param resources their paths, with forward slashes and without a leading one
      * @param checksum of a resource's content; only called for those that a test names
      * @param content the text of such a resource, or its start; all of a feature file
      */
     public TestData(
-            Collection<CompiledClass> classes,
-            Set<String> resources,
-            ToLongFunction<String> checksum,
-            UnaryOperator<String> content) {
-        this.code = new TestCode(classes);
+            TestCode code, Set<String> resources, ToLongFunction<String> checksum, UnaryOperator<String> content) {
+        this.code = code;
         this.resources = resources;
         this.checksum = checksum;
         this.content = content;
@@ -77,14 +73,6 @@ public final class TestData {
                 index(byGroup, path.substring(0, end), path);
             }
         }
-    }
-
-    /** The first part of each text in the test code, if it were a relative path. */
-    public static Set<String> topFolders(Collection<CompiledClass> classes) {
-        return new TestCode(classes)
-                .texts()
-                .map(text -> text.replaceFirst("^(file:)?(\\./)?", "").split("/", 2)[0])
-                .collect(Collectors.toSet());
     }
 
     private static void index(Map<String, Set<String>> index, String name, String path) {

@@ -64,13 +64,13 @@ public final class SuiteSections {
         boolean complete = verbosity.allTests() || verbosity.verbose();
         SuiteStatements statements = new SuiteStatements(suite, tables, complete);
 
+        // only the page and the details show it, and it ranks every test
+        Content metrics = withRest || complete ? new SuiteMetrics(suite, tables).table(complete) : new Content();
         Prominence details = verbosity.allTests() ? Prominence.LEAD : upgrade ? Prominence.LISTING : Prominence.DETAIL;
         return List.of(
                 top.toSection(suite.withLabel(hasTests() ? "Tests" : "Calls"), Tone.STRONG, costs)
                         .withRemark("per run, " + tables.measuredIn()),
-                new SuiteMetrics(suite, tables)
-                        .table(complete)
-                        .add(statements.mostFrequent())
+                metrics.add(statements.mostFrequent())
                         .toUntitledSection(
                                 suite.withLabel("Other metrics"),
                                 verbosity.allTests() ? Prominence.LEAD : Prominence.LISTING),

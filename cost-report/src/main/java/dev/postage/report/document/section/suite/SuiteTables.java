@@ -20,6 +20,7 @@ import dev.postage.report.document.text.FormattedLimitCheck;
 import dev.postage.report.document.text.LimitFormatter;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Severity;
 import java.math.BigDecimal;
@@ -68,7 +69,7 @@ final class SuiteTables {
 
     private static long peak(Test test, MetricId metric) {
         return metric.of(test.first().highest())
-                + test.later().map(later -> metric.of(later.highest())).orElse(0L);
+                + metric.of(test.later().map(RunCosts::highest).orElse(Counts.ZERO));
     }
 
     /** A row for the first runs and one for the later runs of each test. Changes and ranges are those of the first metric. */

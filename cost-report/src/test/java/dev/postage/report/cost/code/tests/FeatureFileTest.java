@@ -94,7 +94,8 @@ final class FeatureFileTest {
     }
 
     private static TestData data(Map<String, String> files) {
-        return new TestData(classes, files.keySet(), path -> files.get(path).hashCode(), files::get);
+        return new TestData(
+                new TestCode(classes), files.keySet(), path -> files.get(path).hashCode(), files::get);
     }
 
     private static MethodKey key(String method) {
