@@ -94,8 +94,8 @@ runs:
           [ "${IN_PLACE:-false}" != false ] || exit 1
           echo broken=true >>"$GITHUB_OUTPUT"
         elif [ -n "${ARCHIVE:-}" ] && [ ! -f "$ARCHIVE" ]; then
-          (cd "$CHECKOUT" && tar -cf - distribution/target/postage{,.jar} fixtures/target/{*.jar,*lib*}) >"$ARCHIVE" &&
-            echo packed=true >>"$GITHUB_OUTPUT" || rm -f "$ARCHIVE"
+          (cd "$CHECKOUT" && tar -cf - distribution/target/postage{,.jar} fixtures/target/{*.jar,*lib*}) >"$ARCHIVE" || exit 0
+          echo packed=true >>"$GITHUB_OUTPUT"
         fi
     - name: Save Postage's jars
       continue-on-error: true
@@ -274,7 +274,8 @@ runs:
         # the error itself stays in the log, where GitHub masks secrets
         if [ ! -f "$report" ] || [[ ${CODE:-0} != [0345] ]]; then
           problem="Postage could not finish checking this commit"
-          [[ ${IN_PLACE:-false} = false || ${CODE:-} != 1 ]] || problem="The build failed"
+          [[ ${IN_PLACE:-false} = false || -f $report || ${CODE:-} != 1 ]] || problem="The build failed"
+          [[ ${IN_PLACE:-false} = false || ${CODE:-} != 4 ]] || problem="The build passed, but $problem"
           header+=("**$problem${CODE:+ (exit code $CODE)}.**" "See [the job's log](${LOG:-}) for the error." "")
         fi
         { printf '%s\n' "${header[@]}"; [ ! -f "$report" ] || cat "$report"; } >"$body"

@@ -299,13 +299,20 @@ final class ActionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 1, The build failed", "true, 4, Postage could not", "false, 1, Postage could not"})
-    void doesNotBlamePostageForARedBuild(String inPlace, String exitCode, String headline) throws Exception {
+    @CsvSource({
+        "true, 1, empty, The build failed",
+        "true, 4, empty, The build passed",
+        // only a build that has passed gets a report, whose scenarios can fail
+        "true, 1, ., Postage could not",
+        "false, 1, empty, Postage could not"
+    })
+    void saysWhetherTheBuildOrPostageFailed(String inPlace, String exitCode, String results, String headline)
+            throws Exception {
         Files.createDirectory(folder.resolve("empty"));
 
-        commentCalls("postage", List.of(), Map.of("IN_PLACE", inPlace, "CODE", exitCode, "RESULTS", "empty"));
+        commentCalls("postage", List.of(), Map.of("IN_PLACE", inPlace, "CODE", exitCode, "RESULTS", results));
 
-        assertThat(folder.resolve("empty/body.md")).content().startsWith("<!-- postage -->\n**" + headline);
+        assertThat(folder.resolve(results).resolve("body.md")).content().startsWith("<!-- postage -->\n**" + headline);
     }
 
     @Test
