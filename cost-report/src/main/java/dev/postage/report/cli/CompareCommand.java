@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         footer = {
             "  postage compare",
+            "  postage compare --in-place -- verify",
             "  postage compare HEAD --include .env",
             "  postage compare release-2 -- -Pfast -Dtest='Cart*'"
         })
@@ -43,6 +44,12 @@ final class CompareCommand extends LaunchingCommand {
             hideParamSyntax = true,
             description = "A branch, tag or commit. Default: the target of the pull request, or the default branch.")
     private List<String> words = new ArrayList<>();
+
+    @Option(
+            names = "--in-place",
+            description = "Count the tests in your own build, which runs in the working tree with all its plugins and"
+                    + " output, as in '--in-place -- verify'. If it fails, the exit code is 1.")
+    private boolean inPlace;
 
     @Option(
             names = "--shard",
@@ -77,7 +84,7 @@ final class CompareCommand extends LaunchingCommand {
                                 arguments.names().stream().findFirst(),
                                 console.environment(),
                                 BuildServer.variable(console.environment()).isPresent()),
-                        options.forCommits(CommitOptions.Subject.ALL, arguments, part));
+                        options.forCommits(CommitOptions.Subject.ALL, arguments, part, inPlace));
     }
 
     private static Shard parseShard(String text) {

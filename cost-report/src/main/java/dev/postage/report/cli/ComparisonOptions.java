@@ -121,12 +121,16 @@ final class ComparisonOptions {
     }
 
     /** @param usual what is measured without {@code --tests} */
-    CommitOptions forCommits(CommitOptions.Subject usual, PositionalArguments arguments, Optional<Shard> shard) {
+    CommitOptions forCommits(
+            CommitOptions.Subject usual, PositionalArguments arguments, Optional<Shard> shard, boolean inPlace) {
         if (tests && timed.isSet()) {
             throw new UsageException("--timed cannot be combined with --tests");
         }
         if (tests && allBenchmarks) {
             throw new UsageException("--all-benchmarks cannot be combined with --tests, which skips the benchmarks");
+        }
+        if (inPlace && json.map(Path::toString).equals(Optional.of("-"))) {
+            throw new UsageException("--in-place shows the output of your build, so give --json a file instead of '-'");
         }
         // only validates, before anything is built
         limits(List.of());
@@ -141,7 +145,8 @@ final class ComparisonOptions {
                 arguments.program().orElse(List.of()),
                 included,
                 noAdvice.stream().map(Glob::new).toList(),
-                shard);
+                shard,
+                inPlace);
     }
 
     List<ScopedLimit> limits(List<String> scenarios) {

@@ -226,6 +226,7 @@ final class UpgradeCommand extends LaunchingCommand {
         program.requireNone();
         return run.compareWithCommit(
                 BaseChoice.exactly(commit, console.environment()),
-                options.forCommits(CommitOptions.Subject.SCENARIOS_OR_TESTS, arguments, Optional.empty()));
+                options.forCommits(
+                        CommitOptions.Subject.SCENARIOS_OR_TESTS, arguments, Optional.empty(), /* inPlace= */ false));
     }
 }

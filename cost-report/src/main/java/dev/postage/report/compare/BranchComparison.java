@@ -2,9 +2,12 @@ package dev.postage.report.compare;
 
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.builds.InPlaceBuild;
+import dev.postage.report.compare.builds.OutsideEffects;
 import dev.postage.report.compare.builds.Steps;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.BaseChoice;
+import dev.postage.report.compare.git.BuildEvent;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.sides.Findings;
@@ -25,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -53,13 +57,17 @@ public record BranchComparison(
      * @throws ConfigurationException if a {@code postage.yaml} is invalid
      * @throws LimitException if a limit cannot apply
      * @throws LaunchException if there is no base, or a side cannot be built or measured
+     * @throws OutsideEffects.RefusedException if a build in place has a step that must not run twice
      */
     public ReportDocument compare(BaseChoice choice, CommitOptions options, SideMeter meter, String setupHelp)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
         Findings findings = new Findings(verdicts, List.of("comparison"));
         try {
             return findings.unlessStopped(
-                    prepared(choice, options, meter, findings).compare(meter, setupHelp));
+                    options.inPlace()
+                            ? compareInPlace(choice, options, meter, findings, setupHelp)
+                            : prepared(choice, options, meter, findings, Optional.empty())
+                                    .compare(meter, setupHelp));
         } catch (Exception e) {
             if (Findings.isStop(e)) {
                 return findings.stopped();
@@ -68,7 +76,25 @@ public record BranchComparison(
         }
     }
 
-    private CommitComparison prepared(BaseChoice choice, CommitOptions options, SideMeter meter, Findings findings)
+    /** Whatever keeps Postage from comparing, the user gets their build, and only that can end with a failure. */
+    private ReportDocument compareInPlace(
+            BaseChoice choice, CommitOptions options, SideMeter meter, Findings findings, String setupHelp)
+            throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
+        InPlaceBuild own = new InPlaceBuild(directory, options.buildArguments(), environment, steps, cleanup);
+        try {
+            return prepared(choice, options, meter, findings, Optional.of(own)).compare(meter, setupHelp);
+        } catch (LaunchException | IOException | RuntimeException e) {
+            if (Thread.currentThread().isInterrupted() || e instanceof OutsideEffects.RefusedException) {
+                throw e;
+            }
+            own.finish();
+            throw LaunchException.notComparable("your build passed, but its cost was not checked: "
+                    + (e instanceof LaunchException ? e.getMessage() : e.toString()));
+        }
+    }
+
+    private CommitComparison prepared(
+            BaseChoice choice, CommitOptions options, SideMeter meter, Findings findings, Optional<InPlaceBuild> own)
             throws LimitException, LaunchException, IOException, InterruptedException {
         steps.detail("reading the repository");
         Path folder = TempFolder.make(cleanup).toRealPath();
@@ -78,7 +104,7 @@ public record BranchComparison(
         BaseChoice.Base chosen = choice.choose(repository, now.hash());
         chosenBase.accept(chosen.description());
         Commit base = new Commit(chosen.name(), chosen.hash());
-        if (repository.changedFiles(base.hash(), now.hash()).isEmpty()) {
+        if (repository.changedFiles(base.hash(), now.hash()).isEmpty() && own.isEmpty()) {
             meter.engines()
                     .note("nothing has changed since " + base.name()
                             + ", so this run only fills the cache. Ctrl-C stops it");
@@ -88,8 +114,10 @@ public record BranchComparison(
         SuiteCache cache = new SuiteCache(repository, environment, meter.engines()::note);
         Checkout checkout = new Checkout(repository, folder, options, cleanup, steps);
         ChangedFiles changes = new ChangedFiles(repository.changedFiles(base.hash(), now.hash()));
+        // the working tree is a base once it is committed, but a pull request's is counted again after its merge
+        boolean becomesBase = new BuildEvent(environment).pullRequest().isEmpty();
         CommitComparison comparison = new CommitComparison(
-                new TestComparison(checkout, base, now, changes, options, cache, folder), findings);
+                new TestComparison(checkout, base, now, changes, options, cache, folder, own, becomesBase), findings);
         if (options.shard().isPresent()) {
             ShardResult.Request request = Shards.request(repository, base, now, options);
             findings.settleWith(report -> comparison.settleShard(withNotes(chosen.notes(), report), request));

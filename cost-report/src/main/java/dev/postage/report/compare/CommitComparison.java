@@ -86,7 +86,7 @@ final class CommitComparison {
             throws LaunchException, ConfigurationException, LimitException, InterruptedException {
         try {
             if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios(furtherParts())) {
-                suites = Optional.of(tests.countWorkingTree())
+                suites = Optional.of(tests.countWorkingTree(findings))
                         .filter(counted ->
                                 !counted.suites().isEmpty() || options.shard().isPresent());
             }
@@ -126,7 +126,7 @@ final class CommitComparison {
 
     /** What the working tree has besides ordinary tests, in the order in which it is measured. */
     private List<String> furtherParts() throws LaunchException, IOException, InterruptedException {
-        List<BuiltModule> modules = checkout.build(now);
+        List<BuiltModule> modules = checkout.modules(now);
         List<String> parts = new ArrayList<>();
         if (modules.stream().anyMatch(ProjectScenarios::existIn)) {
             parts.add(SCENARIOS);
@@ -171,7 +171,7 @@ final class CommitComparison {
             throws LaunchException, LimitException, IOException, InterruptedException {
         checkout.supportModules().countAsMainCode(modules);
         findings.clear();
-        suites = Optional.of(tests.countWorkingTree());
+        suites = Optional.of(tests.countWorkingTree(findings));
         TestComparison.Result result = tests.compare(suites.get(), findings);
         (hasFailed() ? findings.notes() : findings.background()).add(UncheckedSupport.note(modules));
         return result;
@@ -248,7 +248,7 @@ final class CommitComparison {
 
     private void finish(String part) throws LaunchException, IOException, InterruptedException {
         JarChanges changes = new JarChanges(jars(base), jars(now));
-        List<BuiltModule> modules = checkout.build(now);
+        List<BuiltModule> modules = checkout.modules(now);
         findings.finish(
                 part,
                 new Upgrade(

@@ -70,7 +70,13 @@ public record ProjectTests(
         Path original = copy.included().root().toRealPath();
         Path root = copy.root();
         Build build = new Build(
-                root, original.relativize(directory.toRealPath()).toString(), buildArguments, false, cleanup, steps);
+                root,
+                folder,
+                original.relativize(directory.toRealPath()).toString(),
+                buildArguments,
+                false,
+                cleanup,
+                steps);
         build.hide(copy.included());
 
         steps.step("building the project");

@@ -6,6 +6,7 @@ import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.builds.CommitOptions.Subject;
+import dev.postage.report.compare.builds.InPlaceBuild;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.Commit;
@@ -17,6 +18,7 @@ import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.suites.ChangedFiles;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.HotPaths;
+import dev.postage.report.compare.suites.InPlaceCount;
 import dev.postage.report.compare.suites.MovedTests;
 import dev.postage.report.compare.suites.RunawayWatch;
 import dev.postage.report.compare.suites.SavedSuites;
@@ -51,6 +53,8 @@ import java.util.stream.Stream;
  * Counts and compares the ordinary tests of two commits, taking those of the base from the cache if it can.
  *
  * @param folder for files of this measurement alone
+ * @param own the user's own build, if that counts the working tree
+ * @param becomesBase whether a later comparison may have the working tree as its base
  */
 record TestComparison(
         Checkout checkout,
@@ -59,21 +63,33 @@ record TestComparison(
         ChangedFiles changes,
         CommitOptions options,
         SuiteCache cache,
-        Path folder) {
+        Path folder,
+        Optional<InPlaceBuild> own,
+        boolean becomesBase) {
 
     /** @param methods what the changed methods cost in the tests */
     record Result(MethodComparison methods, SavedSuites base) {}
 
     /** A limit may be meant for any module, and a change that reaches no tests still gets a report. */
-    CountedSuites countWorkingTree() throws LaunchException, IOException, InterruptedException {
+    CountedSuites countWorkingTree(Findings findings) throws LaunchException, IOException, InterruptedException {
         Files.write(changedFiles(), checkout.changedFileNames(base, now));
-        if (options.limits().isEmpty() && options.subject() != Subject.SCENARIOS_OR_TESTS) {
+        // the user's build runs all tests anyway, and the next change may reach any of them
+        boolean countsAll = own.isPresent() && becomesBase;
+        if (options.limits().isEmpty() && options.subject() != Subject.SCENARIOS_OR_TESTS && !countsAll) {
             checkout.limitToChange(base, now);
         }
         if (options.shard().isPresent()) {
             checkout.limitToShard(options.shard().get(), base, now);
         }
-        CountedSuites reached = count(now);
+        Optional<CountedSuites> inPlace = own.isEmpty() || own.get().passed()
+                ? Optional.empty()
+                : new InPlaceCount(
+                                checkout.inPlace(now, own.get()),
+                                own.get()::accept,
+                                counter(now, checkout),
+                                findings.background()::add)
+                        .count(options.shard().isPresent());
+        CountedSuites reached = inPlace.isPresent() ? inPlace.get() : count(now);
         if (!reached.suites().isEmpty()
                 || reached.build().unreached().isEmpty()
                 || hasTestsInOtherShards(reached.build())) {
@@ -98,14 +114,23 @@ record TestComparison(
     /**
      * Counts the base if necessary, and adds the verdicts to the findings.
      *
-     * @param suites the tests of the working tree; only a shard may have none
+     * @param counts the tests of the working tree; only a shard may have none
      */
-    Result compare(CountedSuites suites, Findings findings)
+    Result compare(CountedSuites counts, Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
-        // once it is committed or merged, the working tree is the base of the next comparison
-        save(now, suites);
-        HotMarks marks = new HotMarks(checkout.repository(), now, suites, options.hot());
-        Optional<SavedSuites> cached = cachedBase(suites);
+        if (becomesBase) {
+            save(now, counts);
+        }
+        HotMarks marks = new HotMarks(checkout.repository(), now, counts, options.hot());
+        Optional<SavedSuites> cached = cachedBase(counts);
+        CountedSuites suites = counts;
+        if (cached.isEmpty() && !checkout.isComparableWithCopy(now)) {
+            findings.background()
+                    .add("The tests were counted again in a copy, like those of " + base.name()
+                            + ", because the path of the working tree is much shorter than any temporary folder's.");
+            suites = count(now);
+            cached = cachedBase(suites);
+        }
         Optional<CountedSuites> counted = cached.isPresent()
                 ? Optional.empty()
                 : Optional.of(counter(base, checkout).countBase(options.shard().isPresent(), changes));
@@ -123,7 +148,7 @@ record TestComparison(
         if (candidates.isEmpty()) {
             return false;
         }
-        SourceFiles sources = new SourceFiles(checkout.build(now).get(0).folder(), Map.of());
+        SourceFiles sources = new SourceFiles(checkout.modules(now).get(0).folder(), Map.of());
         GeneratedFiles generated = GeneratedFiles.of(candidates, suites.suites().values(), sources, changed);
         generated.note().ifPresent(findings.notes()::add);
         Files.write(changedFiles(), generated.names(), StandardOpenOption.APPEND);
@@ -152,7 +177,8 @@ record TestComparison(
                         checkout.unchangedFileNames(base, now),
                         options.limits(),
                         options.strict(),
-                        options.shard().isPresent())
+                        options.shard().isPresent(),
+                        own.isPresent())
                 .addTo(findings, counter(base, watch), counter(now, watch))
                 .forEach(methods::add);
         findings.runawayTests().addAll(watch.found());
@@ -195,7 +221,7 @@ record TestComparison(
                         before.itemReads())
                 .find(findings.merged().suites(), () -> MainCode.of(checkout.mainCode(base)), options.strict());
         if (!found.isEmpty()) {
-            SourceFiles sources = new SourceFiles(checkout.build(now).get(0).folder(), Map.of());
+            SourceFiles sources = new SourceFiles(checkout.modules(now).get(0).folder(), Map.of());
             WasteSearch search = new WasteSearch(new ClassFiles(List.of()), sources);
             findings.addAll(QueryComparison.worthReporting(found, silenced.or(search::isMarked)));
         }
@@ -220,6 +246,7 @@ record TestComparison(
     }
 
     private CountedSuites count(Commit commit) throws LaunchException, IOException, InterruptedException {
+        checkout.leavePlace();
         return counter(commit, checkout).count(options.shard().isPresent());
     }
 

@@ -70,7 +70,11 @@ record UncheckedSupport(TestComparison tests, CountedSuites now, TestComparison.
     }
 
     private String path(BuiltModule module) {
-        return tests.checkout().root().relativize(module.folder()).toString().replace(File.separatorChar, '/');
+        return tests.checkout()
+                .rootOf(tests.now())
+                .relativize(module.folder())
+                .toString()
+                .replace(File.separatorChar, '/');
     }
 
     /** Says why the modules count as main code, and what to do if they should not. */

@@ -40,16 +40,33 @@ public final class TempFolder {
      * @throws LaunchException if it cannot be created
      */
     public static Path make(Cleanup cleanup) throws LaunchException {
-        Path parent = Path.of(System.getProperty("java.io.tmpdir"));
-        return cleanup.hold(() -> create(parent), TempFolder::remove).value().folder();
+        return make(cleanup, PREFIX, 2 * RANDOM_BYTES);
     }
 
-    private static LockedFolder create(Path parent) throws LaunchException {
-        byte[] random = new byte[RANDOM_BYTES];
-        new SecureRandom().nextBytes(random);
+    /**
+     * The same with a name of this many characters. A later command cannot recognise it, so only the {@link OrphanKiller}
+     * deletes it after a kill.
+     */
+    public static Path make(Cleanup cleanup, int length) throws LaunchException {
+        return make(cleanup, "", length);
+    }
+
+    private static Path make(Cleanup cleanup, String prefix, int digits) throws LaunchException {
+        Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+        return cleanup.hold(() -> create(parent, prefix, digits), TempFolder::remove)
+                .value()
+                .folder();
+    }
+
+    private static LockedFolder create(Path parent, String prefix, int digits) throws LaunchException {
+        byte[] random = new byte[digits];
+        Path folder;
+        do {
+            new SecureRandom().nextBytes(random);
+            folder = parent.resolve(prefix + HexFormat.of().formatHex(random).substring(digits));
+        } while (Files.exists(folder, LinkOption.NOFOLLOW_LINKS));
         try {
-            Path folder =
-                    PrivateFolder.make(parent.resolve(PREFIX + HexFormat.of().formatHex(random)));
+            PrivateFolder.make(folder);
             OrphanKiller.watch(folder);
             LockedFolder locked = new LockedFolder(folder, FolderLock.take(folder));
             removeAbandoned(parent, Files.getOwner(folder));

@@ -97,7 +97,8 @@ final class ShardJobsTest {
                 List.of(arguments),
                 List.of(),
                 List.of(),
-                Shard.parse("1/2"));
+                Shard.parse("1/2"),
+                false);
         try (Cleanup cleanup = new Cleanup()) {
             WorkingCopy copy = new WorkingCopy(shop, Files.createTempDirectory(folder, "scratch"), cleanup);
             Commit now = new Commit("now", copy.snapshot(List.of(), warning -> {}));

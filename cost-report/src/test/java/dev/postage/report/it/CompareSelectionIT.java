@@ -169,8 +169,14 @@ final class CompareSelectionIT {
     private static Run run(ShopProject shop, TestSelection tests, Consumer<Build> limits, String... arguments)
             throws Exception {
         try (Cleanup cleanup = new Cleanup()) {
-            Build build =
-                    new Build(shop.folder().resolve("shop"), "", List.of(arguments), false, cleanup, new Progress());
+            Build build = new Build(
+                    shop.folder().resolve("shop"),
+                    shop.folder().getParent(),
+                    "",
+                    List.of(arguments),
+                    false,
+                    cleanup,
+                    new Progress());
             limits.accept(build);
             BuildResult result = build.runAgain(tests, "testing");
             assertThat(result.breakdown()).isEmpty();

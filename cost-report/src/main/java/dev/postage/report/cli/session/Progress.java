@@ -98,7 +98,9 @@ public final class Progress implements Steps {
     public synchronized void step(String description) {
         step = description;
         detail = "";
-        if (loggedSteps.add(description)) {
+        if (description.isEmpty()) {
+            erase();
+        } else if (loggedSteps.add(description)) {
             display.filter(shown -> !shown.live()).ifPresent(this::log);
         }
     }

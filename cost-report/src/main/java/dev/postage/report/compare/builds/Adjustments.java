@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /**
  * What Postage changed about a build in order to count its tests.
  *
+ * @param inPlace whether it was the user's own build, which only got the agent
  * @param oldJava the versions of Java that were replaced, because the agent does not run on them
  * @param newerJava the versions of Java that tests were moved to, because the other side uses them
  * @param forked whether tests were moved out of Maven's own JVM
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param rewritten the names of the source files whose lines the build has moved
  */
 public record Adjustments(
+        boolean inPlace,
         boolean counted,
         boolean withoutJacoco,
         List<String> oldJava,

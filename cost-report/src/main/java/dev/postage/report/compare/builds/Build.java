@@ -1,5 +1,7 @@
 package dev.postage.report.compare.builds;
 
+import static java.util.function.Predicate.not;
+
 import dev.postage.report.compare.git.IncludedFiles;
 import dev.postage.report.compare.git.ProjectCopy;
 import dev.postage.report.compare.tools.ExternalTool;
@@ -42,6 +44,7 @@ public final class Build {
     private boolean first = true;
     private Counterparts counterparts = new Counterparts(List.of(), List.of());
     private List<Path> differences = List.of();
+    private Optional<WorkingTree> tree = Optional.empty();
     private boolean lacksModule;
     private Duration longestRun = Duration.ZERO;
     private Optional<Duration> mixedTimeLimit = Optional.empty();
@@ -54,18 +57,28 @@ public final class Build {
     /** The shortcuts that a build has to do without, as in the settings of the {@link BuildExchange}. */
     private record Extent(boolean whole, boolean plain) {}
 
+    /** Where the same project is built in place, and how. */
+    private record WorkingTree(Path root, InPlaceBuild build) {}
+
     /**
-     * @param checkout the root of the checkout; temporary files go beside its parent
+     * @param checkout the root of the checkout
+     * @param scratch for temporary files
      * @param prefix the path from there to the user's folder
      * @param arguments the user's, for the build tool
      * @param scenarios whether to build what scenarios and cost tests need
      */
     public Build(
-            Path checkout, String prefix, List<String> arguments, boolean scenarios, Cleanup cleanup, Steps steps) {
+            Path checkout,
+            Path scratch,
+            String prefix,
+            List<String> arguments,
+            boolean scenarios,
+            Cleanup cleanup,
+            Steps steps) {
         this.prefix = prefix;
         this.checkout = checkout;
-        this.exchange = new BuildExchange(checkout.getParent().resolveSibling("exchange"));
-        this.arguments = List.copyOf(arguments);
+        this.exchange = new BuildExchange(scratch.resolve("exchange"));
+        this.arguments = new ArrayList<>(arguments);
         this.scenarios = scenarios;
         this.secrets = Secrets.inEnvironment(System.getenv(), checkout)
                 .addArguments(
@@ -115,6 +128,7 @@ public final class Build {
     public String description() {
         return arguments
                 + (scenarios ? " with scenarios" : "")
+                + (tree.isPresent() ? " in place" : "")
                 + (extent.whole() ? " whole" : "")
                 + shard
                 + renamed
@@ -147,6 +161,44 @@ public final class Build {
         }
         counterparts = differences.isEmpty() ? Counterparts.of(result) : counterparts;
         return result;
+    }
+
+    /**
+     * Runs the user's own build with the same choice of tests. Later runs in the checkout resemble it.
+     *
+     * @param root the top folder of the working tree
+     */
+    Optional<InPlaceBuild.Attempt> runInPlace(InPlaceBuild own, Path root, Optional<SuiteAgent> agent)
+            throws LaunchException, IOException, InterruptedException {
+        tree = Optional.of(new WorkingTree(root, own));
+        request(TestSelection.ordinary(List.of(), List.of(), agent), /* compiles= */ true);
+        exchange.set(
+                "changed",
+                changed.stream().map(checkout::relativize).map(root::resolve).toList());
+        return own.run(exchange, this);
+    }
+
+    /** Reads a run of the user's own build, whose output Postage does not have. */
+    BuildResult readInPlace(BuildTool tool, Path place, BuildExchange.Facts facts) throws IOException {
+        BuildResult result = new BuildReader(
+                        tool, tree.orElseThrow().root(), place, facts, new ExternalTool.Result(0, ""), secrets)
+                .read(List.of());
+        jdks.learn(facts.moved(this::inCheckout));
+        supportModules.learn(facts);
+        facts.values("goal").stream().filter(not(arguments::contains)).forEach(arguments::add);
+        counterparts = Counterparts.of(result).moved(this::inCheckout);
+        return result;
+    }
+
+    /** Translates the folder of a module in the working tree. The checkout may itself be in the working tree. */
+    private Path inCheckout(Path module) {
+        return tree.filter(own -> !module.startsWith(checkout))
+                .map(own -> checkout.resolve(own.root().relativize(module)).normalize())
+                .orElse(module);
+    }
+
+    private List<Path> inCheckout(List<Path> modules) {
+        return modules.stream().map(this::inCheckout).toList();
     }
 
     /** What the tests of all runs so far have written. */
@@ -188,7 +240,12 @@ public final class Build {
         Path attempts = Files.createTempDirectory(exchange.folder(), "attempts");
         Files.move(checkout, attempts.resolve("first"));
         sources.checkOut();
-        BuildResult result = run(tests, step, Optional.of(SourceLengths.in(checkout)));
+        Optional<SourceLengths> lengths = Optional.of(SourceLengths.in(checkout));
+        // most such attempts fail too, and the tests of the other modules may take an hour
+        BuildResult result = run(TestSelection.NONE, step, lengths);
+        if (broken(result) < broken(before) && tests.kind() != TestSelection.Kind.NONE) {
+            result = run(tests, step, lengths);
+        }
         if (broken(result) < broken(before)) {
             return result;
         }
@@ -214,7 +271,8 @@ public final class Build {
         List<String> own = new ArrayList<>(arguments);
         Path place =
                 mayLackModule && lacksModule ? counterparts.request(exchange, own, folder(), differences) : folder();
-        BuildTool tool = BuildTool.in(place, checkout, cleanup);
+        // like the user's own build, one that starts in a module takes its siblings from a repository
+        BuildTool tool = BuildTool.in(place, tree.isPresent() && isIn(place) ? place : checkout, cleanup);
         List<String> words = new ArrayList<>(List.of("-Dpostage.cost=" + tests.costMode()));
         if (tests.kind() != TestSelection.Kind.COST) {
             words.add("-Dpostage.skip");
@@ -254,7 +312,7 @@ public final class Build {
         if (tests.kind() != TestSelection.Kind.NONE) {
             exchange.set("tests", List.of(tests.kind().name().toLowerCase(Locale.ROOT)));
         }
-        exchange.set(compiles ? "only" : "modules", tests.modules());
+        exchange.set(compiles ? "only" : "modules", inCheckout(tests.modules()));
         exchange.set("classes", tests.classes());
         exchange.set("excluded", tests.excluded());
         exchange.set("changed", changed);
@@ -265,10 +323,11 @@ public final class Build {
         exchange.set("plain", extent.plain());
         exchange.set("mixed", mixedTimeLimit.map(Duration::toSeconds).stream().toList());
         exchange.set("checkout", List.of(checkout));
+        exchange.set("locale", tree.map(own -> own.build().locale()).stream().toList());
         if (tests.agent().isPresent()) {
             tests.agent().get().writeTo(exchange);
             jdks.writeTo(exchange);
-            supportModules.writeTo(exchange);
+            exchange.set("main-code", inCheckout(supportModules.mainCode()));
         }
     }
 

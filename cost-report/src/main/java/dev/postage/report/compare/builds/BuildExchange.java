@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +35,10 @@ import java.util.stream.Stream;
  *   <li>{@code main-code}: the folders of the {@link SupportModules} that must not be scaffolding
  *   <li>{@code class-path-goal}: a Maven goal that resolves a module's class path
  *   <li>{@code tool-options}: the user's own {@code JAVA_TOOL_OPTIONS}, for the JVMs that Gradle starts
+ *   <li>{@code locale}: the value of {@code LC_ALL}, if the build must have that of an {@link InPlaceBuild}
+ *   <li>{@code in-place}: set for such a build, which only gets the agent and the shard
+ *   <li>{@code counted}: a module's folder and an execution or task whose tests now run without the agent
+ *   <li>{@code refused}, {@code crash}: patterns for the {@link OutsideEffects}, and for a test JVM that has broken down
  * </ul>
  *
  * <p>The build appends rows to {@code facts}: a module's folder, a key and a value, separated by tabs. The keys are:
@@ -48,7 +53,9 @@ import java.util.stream.Stream;
  *   <li>{@code testing}, {@code tested}: a run of tests begins or ends, with the milliseconds since the epoch
  *   <li>{@code running}: the plugin, task or test class that has just begun
  *   <li>{@code scaffolding}: the module is one of the {@link SupportModules}
- *   <li>{@code reactor}: Maven has read all POMs
+ *   <li>{@code reactor}: the tool has read all build files
+ *   <li>in place: {@code counting}, an execution or task that has the agent; {@code uncounted}, why one cannot have it;
+ *       {@code refused}, the step at which the build was stopped; {@code goal}, a default goal or task that it runs
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
  *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}
  * </ul>
@@ -92,6 +99,13 @@ record BuildExchange(Path folder) {
             return withKey(key).findAny().isPresent();
         }
 
+        /** The same facts about the modules in other folders. */
+        Facts moved(UnaryOperator<Path> folder) {
+            return new Facts(all.stream()
+                    .map(fact -> new Fact(folder.apply(fact.module()), fact.key(), fact.values()))
+                    .toList());
+        }
+
         Facts about(Path module) {
             return new Facts(
                     all.stream().filter(fact -> fact.module().equals(module)).toList());
@@ -117,6 +131,11 @@ record BuildExchange(Path folder) {
 
     boolean isSet(String name) {
         return folder.resolve("request").resolve(name).toFile().length() > 0;
+    }
+
+    /** The values of a setting; none if it was not set. */
+    List<String> values(String name) throws IOException {
+        return isSet(name) ? Files.readAllLines(folder.resolve("request").resolve(name)) : List.of();
     }
 
     /** Copies one of Postage's resources into the folder. */

@@ -43,6 +43,7 @@ record BuildReader(
 
     private static final Pattern BOILERPLATE = Pattern.compile(
             "^Failed to execute goal (\\S+?:)?|\\[ERROR] |file://|There are test failures\\.|(Please refer to|See) \\S+ for the individual.*?\\[date]\\.dumpstream\\.|Command was .*");
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
     private static final int MAX_REASON = 300;
 
     /** @param rewritten as in {@link Adjustments} */
@@ -67,6 +68,7 @@ record BuildReader(
                 counts,
                 failures,
                 new Adjustments(
+                        facts.has("counting"),
                         facts.has("counts"),
                         facts.has("jacoco"),
                         facts.values("old-java"),
@@ -179,7 +181,10 @@ record BuildReader(
     }
 
     private String readable(String reason) {
-        String text = secrets.hideIn(BOILERPLATE.matcher(reason).replaceAll("").replace(checkout + File.separator, ""));
+        String text = secrets.hideIn(BOILERPLATE
+                .matcher(COLOUR.matcher(reason).replaceAll(""))
+                .replaceAll("")
+                .replace(checkout + File.separator, ""));
         return PlainText.shortened(text.replaceAll("\\s+", " ").strip().replaceFirst("[.:?]$", ""), MAX_REASON);
     }
 }

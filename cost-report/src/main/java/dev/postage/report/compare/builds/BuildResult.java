@@ -1,15 +1,24 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one run of a build reported. Modules go by their names, and no text contains a secret.
@@ -28,6 +37,9 @@ public record BuildResult(
         Map<String, Failure> failures,
         Adjustments adjustments,
         BuildLog log) {
+
+    /** A jar in Gradle's cache, or in a Maven repository, whose folders end with the artifact and its version. */
+    private static final Pattern DOWNLOAD = Pattern.compile(".*/modules-2/.*|.*/([^/]+)/([^/]+)/\\1-\\2[^/]*\\.jar");
 
     /** How a test ended. Disabled and aborted tests are skipped. */
     public enum Status {
@@ -62,12 +74,69 @@ public record BuildResult(
                 .toList();
     }
 
+    /** The modules in the user's folder that were compiled. */
+    List<BuiltModule> built() {
+        return modules.stream()
+                .filter(module -> module.selected()
+                        && (!failures.containsKey(module.name())
+                                || failures.get(module.name()).inTests()))
+                .toList();
+    }
+
+    /**
+     * The libraries of each module, without the project's own code below a folder. Build servers keep Maven's and
+     * Gradle's downloads in that folder too.
+     */
+    Map<String, List<Jar>> libraries(Path root) {
+        Predicate<Jar> library = jar -> !jar.file().startsWith(root)
+                || DOWNLOAD.matcher(jar.file().toString().replace(File.separatorChar, '/'))
+                        .matches();
+        return modules.stream()
+                .collect(Collectors.toMap(
+                        BuiltModule::name,
+                        module -> module.classPath().stream().filter(library).toList()));
+    }
+
     /** The folders of the modules with these names. */
     public List<Path> folders(Collection<String> names) {
         return modules.stream()
                 .filter(module -> names.contains(module.name()))
                 .map(BuiltModule::folder)
                 .toList();
+    }
+
+    /** The length of the path at which the build ran, in characters. */
+    public int pathLength() {
+        return modules.stream()
+                .filter(BuiltModule::selected)
+                .mapToInt(module ->
+                        module.folder().toString().length() - module.name().length())
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Joins this run with one that has started over, and got further. Each test keeps its first outcome, and this run's
+     * counts files are moved to those of the other.
+     */
+    public BuildResult continuedBy(BuildResult later) throws IOException {
+        Function<Outcome, List<Object>> name = test -> List.of(test.module(), test.className(), test.name());
+        Set<List<Object>> ran = outcomes.stream()
+                .filter(test -> test.status() != Status.SKIPPED)
+                .map(name)
+                .collect(Collectors.toSet());
+        List<Outcome> all = Stream.concat(
+                        outcomes.stream().filter(test -> ran.contains(name.apply(test))),
+                        later.outcomes.stream().filter(test -> !ran.contains(name.apply(test))))
+                .toList();
+        Map<String, Path> folders = new HashMap<>(later.counts);
+        for (Map.Entry<String, Path> own : counts.entrySet()) {
+            Path folder = folders.computeIfAbsent(own.getKey(), any -> own.getValue());
+            for (Path file : FileTree.files(own.getValue(), "*")) {
+                Files.move(file, folder.resolve(file.getFileName()));
+            }
+        }
+        return new BuildResult(later.modules, later.unreached, all, folders, later.failures, adjustments, log);
     }
 
     /** Why the build may not have run all tests; empty if it ran to its end. */
@@ -77,7 +146,9 @@ public record BuildResult(
 
     /** Says how this run differed from the user's own, and where its log is. */
     public String troubleshooting() {
-        return adjustments.differences() + " " + log.whereabouts();
+        return adjustments.inPlace()
+                ? "Postage added its agent to the tests of your build, whose log has the details."
+                : adjustments.differences() + " " + log.whereabouts();
     }
 
     /** Reads the main code of each module, by its name. The build's commit must be checked out. */

@@ -53,9 +53,10 @@ interface BuildTool {
      *
      * @param options the variable from which the tool's JVM takes its options
      */
-    static Map<String, String> variables(BuildExchange exchange, String options) {
+    static Map<String, String> variables(BuildExchange exchange, String options) throws IOException {
         Map<String, String> variables = new HashMap<>();
         variables.put(BuildExchange.VARIABLE, exchange.folder().toString());
+        exchange.values("locale").forEach(locale -> variables.put("LC_ALL", locale));
         if (!exchange.isSet("plain")) {
             variables.put(
                     options,
@@ -72,6 +73,12 @@ interface BuildTool {
      */
     ExternalTool.Result run(List<String> arguments, BuildExchange exchange)
             throws LaunchException, IOException, InterruptedException;
+
+    /** How the user starts it. */
+    List<String> command();
+
+    /** The user's arguments, with those that load Postage's extension or script. */
+    List<String> withPostage(List<String> arguments, BuildExchange exchange) throws IOException;
 
     /**
      * The results of the tests in the run that has just ended.

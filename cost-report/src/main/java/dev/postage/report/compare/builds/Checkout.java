@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 public final class Checkout implements Builds {
     private final WorkingCopy repository;
     private final Path root;
+    private final Path scratch;
     private final Build build;
     private final Steps steps;
     private final Map<Commit, BuildResult> builds = new HashMap<>();
@@ -38,18 +39,24 @@ public final class Checkout implements Builds {
     private final Set<Commit> mixed = new HashSet<>();
     private final Map<Commit, List<Path>> sources = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
+    private final Map<Commit, BuildResult> inPlace = new HashMap<>();
+    private Optional<Commit> first = Optional.empty();
     private Optional<Commit> current = Optional.empty();
 
     /**
      * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
      */
-    public Checkout(WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Steps steps) {
+    public Checkout(WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Steps steps)
+            throws LaunchException, IOException {
         this.repository = repository;
+        this.scratch = folder;
         // Gradle names a project after its folder
-        this.root = folder.resolve("checkout")
-                .resolve(Objects.toString(repository.root().getFileName(), "project"));
+        this.root = options.inPlace()
+                ? CopyFolder.like(repository.root(), cleanup)
+                : folder.resolve("checkout")
+                        .resolve(Objects.toString(repository.root().getFileName(), "project"));
         this.build = new Build(
-                root, repository.prefix(), options.buildArguments(), options.goesBeyondTests(), cleanup, steps);
+                root, folder, repository.prefix(), options.buildArguments(), options.goesBeyondTests(), cleanup, steps);
         this.steps = steps;
     }
 
@@ -81,9 +88,46 @@ public final class Checkout implements Builds {
     /** The folders with changed code that the build of {@code now} leaves out, such as an included build's. */
     public List<String> changedElsewhere(Commit base, Commit now)
             throws LaunchException, IOException, InterruptedException {
-        switchTo(now);
         return ChangedModules.outside(
-                builds.get(now).modules(), root, repository.changedFiles(base.hash(), now.hash()));
+                resultOf(now).modules(), rootOf(now), repository.changedFiles(base.hash(), now.hash()));
+    }
+
+    /** The user's own build of a commit, whose result stands for that commit until {@link #leavePlace}. */
+    public InPlaceBuild.Runs inPlace(Commit commit, InPlaceBuild own) throws IOException {
+        first = Optional.of(commit);
+        build.hide(repository.included());
+        return agent -> {
+            Optional<InPlaceBuild.Attempt> attempt = build.runInPlace(own, repository.root(), agent);
+            attempt.ifPresent(run -> inPlace.put(commit, run.result()));
+            steps.step("reading the counts of " + commit.name());
+            return attempt;
+        };
+    }
+
+    /** Whether the counts of a commit can be compared with those of a base in this checkout. */
+    public boolean isComparableWithCopy(Commit commit) {
+        return CopyFolder.areComparable(
+                root.toString().length(), rootOf(commit).toString().length());
+    }
+
+    /** From now on, only the checkout tells what a commit has. */
+    public void leavePlace() {
+        inPlace.clear();
+    }
+
+    /** The top folder in which a built commit was first counted. */
+    public Path rootOf(Commit commit) {
+        return inPlace.containsKey(commit) ? repository.root() : root;
+    }
+
+    /** The modules of {@link #build}, only to be read: they may be those in the user's working tree. */
+    public List<BuiltModule> modules(Commit commit) throws LaunchException, IOException, InterruptedException {
+        return inPlace.containsKey(commit) ? inPlace.get(commit).built() : build(commit);
+    }
+
+    private BuildResult resultOf(Commit commit) throws LaunchException, IOException, InterruptedException {
+        modules(commit);
+        return inPlace.getOrDefault(commit, builds.get(commit));
     }
 
     /** From now on, skips no module. */
@@ -96,16 +140,16 @@ public final class Checkout implements Builds {
     public BuildResult run(String step, Commit commit, TestSelection tests)
             throws LaunchException, IOException, InterruptedException {
         switchTo(commit);
-        boolean first = !builds.containsKey(commit);
+        boolean unbuilt = !builds.containsKey(commit);
         if (builds.isEmpty()) {
             build.hide(repository.included());
         }
-        if (!first && tests.kind() == TestSelection.Kind.ORDINARY) {
+        if (!unbuilt && tests.kind() == TestSelection.Kind.ORDINARY) {
             restoreFiles(commit);
         }
         String testing = step + " " + commit.name();
-        steps.step(first ? "building " + commit.name() : testing);
-        BuildResult result = first
+        steps.step(unbuilt ? "building " + commit.name() : testing);
+        BuildResult result = unbuilt
                 ? build.runFirst(tests, testing, () -> repository.checkOut(commit.hash(), root))
                 : mixed.contains(commit) ? build.runMixed(tests, testing) : build.runAgain(tests, testing);
         builds.putIfAbsent(commit, result);
@@ -125,12 +169,7 @@ public final class Checkout implements Builds {
                         commit.name() + " does not build: " + result.breakdown().get(), result);
             }
         }
-        Map<String, BuildResult.Failure> failures = builds.get(commit).failures();
-        return builds.get(commit).modules().stream()
-                .filter(module -> module.selected()
-                        && (!failures.containsKey(module.name())
-                                || failures.get(module.name()).inTests()))
-                .toList();
+        return builds.get(commit).built();
     }
 
     @Override
@@ -166,8 +205,7 @@ public final class Checkout implements Builds {
         if (missing.isEmpty()) {
             return;
         }
-        try (Cleanup.Held<Path> fresh =
-                repository.checkOut(commit.hash(), root.getParent().resolveSibling("fresh"))) {
+        try (Cleanup.Held<Path> fresh = repository.checkOut(commit.hash(), scratch.resolve("fresh"))) {
             for (Path path : missing) {
                 FileTree.copyEntry(fresh.value().resolve(root.relativize(path)), path, LinkOption.NOFOLLOW_LINKS);
             }
@@ -177,8 +215,7 @@ public final class Checkout implements Builds {
     /** Builds a commit as {@link #build} does, and reads the main code of all its modules, by their names. */
     public Map<String, List<CompiledClass>> mainCode(Commit commit)
             throws LaunchException, IOException, InterruptedException {
-        build(commit);
-        return builds.get(commit).mainCode();
+        return resultOf(commit).mainCode();
     }
 
     /** Fills the checkout of a commit with compiled code. */
@@ -235,10 +272,11 @@ public final class Checkout implements Builds {
             Files.move(root, aside(current.get()));
         }
         current = Optional.of(commit);
+        first = first.or(() -> current);
         build.switchSides(
-                commits.isEmpty()
+                first.equals(current)
                         ? List.of()
-                        : repository.changedFiles(commit.hash(), commits.get(0).hash()));
+                        : repository.changedFiles(commit.hash(), first.get().hash()));
         if (commits.contains(commit)) {
             Files.move(aside(commit), root);
         } else {
@@ -257,18 +295,13 @@ public final class Checkout implements Builds {
     }
 
     private Path aside(Commit commit) {
-        return root.getParent().resolveSibling("side-" + commits.indexOf(commit));
+        return scratch.resolve("side-" + commits.indexOf(commit));
     }
 
     /** The libraries of each module, without the project's own code; empty unless the commit was built. */
     public Optional<Map<String, List<Jar>>> libraries(Commit commit) {
-        return Optional.ofNullable(builds.get(commit))
-                .map(result -> result.modules().stream()
-                        .collect(Collectors.toMap(
-                                BuiltModule::name,
-                                module -> module.classPath().stream()
-                                        .filter(jar -> !jar.file().startsWith(root))
-                                        .toList())));
+        return Optional.ofNullable(inPlace.getOrDefault(commit, builds.get(commit)))
+                .map(result -> result.libraries(rootOf(commit)));
     }
 
     /** The JDKs of a module in the commits built so far. */

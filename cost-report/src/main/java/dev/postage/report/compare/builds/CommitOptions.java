@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param included paths or globs of ignored files that both checkouts need
  * @param noAdvice the lines and methods whose waste is left out
  * @param shard present if other jobs do the rest of the comparison
+ * @param inPlace whether the user's own build counts the tests of the working tree
  */
 public record CommitOptions(
         List<String> limits,
@@ -28,7 +29,8 @@ public record CommitOptions(
         List<String> buildArguments,
         List<String> included,
         List<Glob> noAdvice,
-        Optional<Shard> shard) {
+        Optional<Shard> shard,
+        boolean inPlace) {
     public CommitOptions {
         limits = List.copyOf(limits);
         buildArguments = List.copyOf(buildArguments);

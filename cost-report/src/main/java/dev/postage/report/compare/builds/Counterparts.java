@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,6 +32,13 @@ record Counterparts(List<Path> selected, List<Path> compiled) {
                         .map(BuiltModule::folder)
                         .toList(),
                 compiled.map(BuiltModule::folder).toList());
+    }
+
+    /** The same modules in other folders. */
+    Counterparts moved(UnaryOperator<Path> folder) {
+        return new Counterparts(
+                selected.stream().map(folder).toList(),
+                compiled.stream().map(folder).toList());
     }
 
     /** Whether the user's arguments may name a module. */

@@ -34,18 +34,34 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
     @Override
     public ExternalTool.Result run(List<String> arguments, BuildExchange exchange)
             throws LaunchException, IOException, InterruptedException {
-        exchange.provide(SCRIPT, SCRIPT);
         exchange.set("tool-options", Stream.ofNullable(System.getenv(OPTIONS)).toList());
-        List<String> command = new ArrayList<>(BuildWrapper.find(folder, WRAPPER)
+        List<String> command = new ArrayList<>(command());
+        // properties suit every Gradle version, and don't clash with the user's options
+        command.addAll(List.of("--continue", "-Dorg.gradle.console=plain", "-Dorg.gradle.warning.mode=none"));
+        // Gradle refuses an option such as --tests unless a task comes first
+        command.addAll(withPostage(
+                Stream.concat(Stream.of("postageDescribe"), arguments.stream()).toList(), exchange));
+        return new ExternalTool(
+                        folder,
+                        BuildTool.variables(exchange, OPTIONS),
+                        command.get(0)
+                                + " cannot be started. Put Gradle on the PATH, or add a working gradlew to the project")
+                .run(command, cleanup);
+    }
+
+    @Override
+    public List<String> command() {
+        return BuildWrapper.find(folder, WRAPPER)
                 .map(BuildWrapper::command)
-                .orElse(List.of(BuildWrapper.WINDOWS ? "gradle.bat" : "gradle")));
-        command.addAll(List.of(
-                "--continue",
+                .orElse(List.of(BuildWrapper.WINDOWS ? "gradle.bat" : "gradle"));
+    }
+
+    @Override
+    public List<String> withPostage(List<String> arguments, BuildExchange exchange) throws IOException {
+        exchange.provide(SCRIPT, SCRIPT);
+        List<String> words = new ArrayList<>(List.of(
                 // a daemon would outlive the checkout, and would not end on Ctrl-C
                 "--no-daemon",
-                // properties suit every Gradle version, and don't clash with the user's options
-                "-Dorg.gradle.console=plain",
-                "-Dorg.gradle.warning.mode=none",
                 // the script reads the project while tasks run
                 "-Dorg.gradle.configuration-cache=false",
                 "-Dorg.gradle.unsafe.configuration-cache=false",
@@ -53,18 +69,12 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
                 "-Dorg.gradle.unsafe.isolated-projects=false",
                 "-Dorg.gradle.configureondemand=false",
                 "--init-script",
-                exchange.folder().resolve(SCRIPT).toString(),
-                // Gradle refuses an option such as --tests unless a task comes first
-                "postageDescribe"));
+                exchange.folder().resolve(SCRIPT).toString()));
         arguments.stream()
-                .filter(word -> !word.matches("--(daemon|configuration-cache|isolated-projects)"))
-                .forEach(command::add);
-        return new ExternalTool(
-                        folder,
-                        BuildTool.variables(exchange, OPTIONS),
-                        command.get(0)
-                                + " cannot be started. Put Gradle on the PATH, or add a working gradlew to the project")
-                .run(command, cleanup);
+                .filter(word ->
+                        !word.matches("--((no-)?daemon|configuration-cache|isolated-projects|configure-on-demand)"))
+                .forEach(words::add);
+        return words;
     }
 
     @Override

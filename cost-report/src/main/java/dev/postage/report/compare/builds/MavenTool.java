@@ -37,6 +37,8 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
             "BuildPlanner",
             "CountedJvm",
             "Exchange",
+            "InPlaceListener",
+            "InPlaceTests",
             "ModuleReporter",
             "Parameters",
             "Reactor",
@@ -44,6 +46,7 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
             "TestConfigurer",
             "TestNarrower");
 
+    private static final String EXTENSIONS = "-Dmaven.ext.class.path=";
     private static final Pattern CRASH =
             Pattern.compile("forked VM terminated|error in the forked process|timeout (or other error )?in the fork");
     private static final int ERROR_LINES = 3;
@@ -91,11 +94,6 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
     @Override
     public ExternalTool.Result run(List<String> arguments, BuildExchange exchange)
             throws LaunchException, IOException, InterruptedException {
-        for (String name : EXTENSION) {
-            String file = "/dev/postage/report/compare/extension/" + name + ".class";
-            exchange.provide(file, "extension" + file);
-        }
-        exchange.provide("components.xml", "extension/META-INF/plexus/components.xml");
         exchange.set("class-path-goal", List.of(Maven.CLASS_PATH_GOAL));
         if (root.equals(folder)) {
             return runIn(root, arguments, exchange);
@@ -103,6 +101,31 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
         exchange.set("folder", List.of(folder));
         ExternalTool.Result result = runIn(root, arguments, exchange);
         return exchange.facts().has("selected") ? result : runAlone(result, arguments, exchange);
+    }
+
+    @Override
+    public List<String> command() {
+        return mavenFor(folder).command();
+    }
+
+    /** The user may name an extension of their own, as Jenkins does. */
+    @Override
+    public List<String> withPostage(List<String> arguments, BuildExchange exchange) throws IOException {
+        exchange.set("crash", List.of(CRASH.pattern()));
+        for (String name : EXTENSION) {
+            String file = "/dev/postage/report/compare/extension/" + name + ".class";
+            exchange.provide(file, "extension" + file);
+        }
+        exchange.provide("components.xml", "extension/META-INF/plexus/components.xml");
+        String others = arguments.stream()
+                .filter(word -> word.startsWith(EXTENSIONS))
+                .map(word -> File.pathSeparator + word.substring(EXTENSIONS.length()))
+                .collect(Collectors.joining());
+        List<String> words = new ArrayList<>(arguments);
+        // a module that is restored from the cache runs no tests
+        words.add("-Dmaven.build.cache.enabled=false");
+        words.add(EXTENSIONS + exchange.folder().resolve("extension") + others);
+        return words;
     }
 
     /** A module of an inactive profile is a build of its own, and so is one whose root cannot be read. */
@@ -119,13 +142,9 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
     }
 
     private ExternalTool.Result runIn(Path project, List<String> arguments, BuildExchange exchange)
-            throws LaunchException, InterruptedException {
-        List<String> words = new ArrayList<>(arguments);
-        words.addAll(List.of(
-                "--fail-never",
-                // a module that is restored from the cache runs no tests
-                "-Dmaven.build.cache.enabled=false",
-                "-Dmaven.ext.class.path=" + exchange.folder().resolve("extension")));
+            throws LaunchException, IOException, InterruptedException {
+        List<String> words = withPostage(arguments, exchange);
+        words.add("--fail-never");
         Map<String, String> variables = new HashMap<>(BuildTool.variables(exchange, "MAVEN_OPTS"));
         if (!project.equals(folder) && hasOwnOptions()) {
             variables.put("MAVEN_BASEDIR", folder.toString());

@@ -20,7 +20,7 @@ public record SuiteAgent(Path jar, Path classCache, List<String> options) {
     private static final String STACK_SIZE = "-Xss8m";
 
     /** Optimising instrumented code that is only warm takes longer than it saves. The build plugins pass the same. */
-    private static final List<String> JIT_OPTIONS = List.of(
+    static final List<String> JIT_OPTIONS = List.of(
             "-XX:Tier4InvocationThreshold=500000",
             "-XX:Tier4MinInvocationThreshold=60000",
             "-XX:Tier4CompileThreshold=1500000",

@@ -1,7 +1,6 @@
 package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.builds.BuildExchange.Facts;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -29,8 +28,9 @@ public final class SupportModules {
         counted = List.copyOf(modules);
     }
 
-    void writeTo(BuildExchange exchange) throws IOException {
-        exchange.set("main-code", counted.stream().map(BuiltModule::folder).toList());
+    /** The folders of the modules that count as main code. */
+    List<Path> mainCode() {
+        return counted.stream().map(BuiltModule::folder).toList();
     }
 
     /** Tells apart the runs whose counts cannot be compared. */

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteBaseline;
+import dev.postage.report.compare.builds.CopyFolder;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
@@ -77,8 +78,9 @@ public final class SuiteCache {
     /**
      * @param libraries a digest of each module's
      * @param unreached the modules whose tests did not run
+     * @param pathLength that of the folder in which the tests ran
      */
-    record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached) {
+    record Entry(SavedSuites suites, Map<String, String> libraries, List<String> unreached, int pathLength) {
         boolean covers(CountedSuites now) {
             boolean lacksCode = !unreached.isEmpty()
                     && !suites.code()
@@ -86,6 +88,7 @@ public final class SuiteCache {
                             .keySet()
                             .containsAll(now.classes().keySet());
             return !lacksCode
+                    && CopyFolder.areComparable(pathLength, now.build().pathLength())
                     && unreached.stream().noneMatch(now.suites()::containsKey)
                     && !suites.lacksTestsOf(now.outcomes());
         }
@@ -129,8 +132,11 @@ public final class SuiteCache {
         try {
             return Optional.ofNullable(JSON.readValue(text, Entry.class))
                     .filter(entry -> entry.covers(now))
-                    .map(entry ->
-                            new Entry(entry.suites().limitedTo(now.build()), entry.libraries(), entry.unreached()));
+                    .map(entry -> new Entry(
+                            entry.suites().limitedTo(now.build()),
+                            entry.libraries(),
+                            entry.unreached(),
+                            entry.pathLength()));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }
@@ -151,8 +157,11 @@ public final class SuiteCache {
             added.add(key);
             results.add(
                     key,
-                    JSON.writeValueAsString(
-                            new Entry(saved, digests(libraries), counted.build().unreached())));
+                    JSON.writeValueAsString(new Entry(
+                            saved,
+                            digests(libraries),
+                            counted.build().unreached(),
+                            counted.build().pathLength())));
         }
     }
 

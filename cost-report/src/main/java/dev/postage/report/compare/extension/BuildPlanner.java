@@ -6,12 +6,12 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.maven.AbstractMavenLifecycleParticipant;
 import org.apache.maven.MavenExecutionException;
 import org.apache.maven.execution.BuildFailure;
 import org.apache.maven.execution.BuildSummary;
 import org.apache.maven.execution.MavenSession;
-import org.apache.maven.model.Plugin;
 import org.apache.maven.project.MavenProject;
 
 /** Cuts a build down to the modules, phases and plugins that the tests need, and reports how each module ended. */
@@ -46,21 +46,41 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         boolean scenarios = Exchange.isSet("scenarios")
                 && selected.stream().anyMatch(module -> new File(module.getBasedir(), "postage.yaml").isFile());
         List<MavenProject> tested = tested(reactor, selected);
-        if (!Exchange.isSet("whole") && !Exchange.isSet("counterparts")) {
-            session.setProjects(reactor.neededFor(scenarios ? selected : tested));
-        }
-        session.getRequest().setGoals(goals(session.getGoals(), scenarios));
+        List<MavenProject> built = Exchange.isSet("whole") || Exchange.isSet("counterparts")
+                ? session.getProjects()
+                : reactor.neededFor(scenarios ? selected : tested);
         selected.forEach(module -> Exchange.report(module, "selected", ""));
         tested.stream()
                 .filter(module -> !Exchange.isSet("only") || Exchange.lists("only", module))
                 .forEach(module -> module.setContextValue(TESTED, true));
+        if (Exchange.isSet("in-place")) {
+            // the other modules are built too, but the base will lack them
+            built.forEach(BuildPlanner::describe);
+            reportDefaultGoals(session);
+        } else {
+            cutDown(session, built, scenarios);
+        }
+    }
+
+    private static void reportDefaultGoals(MavenSession session) {
+        MavenProject top = session.getTopLevelProject();
+        if (session.getGoals().isEmpty() && top.getDefaultGoal() != null) {
+            Stream.of(top.getDefaultGoal().trim().split("\\s+", -1))
+                    .forEach(goal -> Exchange.report(top, "goal", goal));
+        }
+    }
+
+    private static void cutDown(MavenSession session, List<MavenProject> built, boolean scenarios)
+            throws MavenExecutionException {
+        session.setProjects(built);
+        session.getRequest().setGoals(goals(session.getGoals(), scenarios));
         for (MavenProject module : session.getProjects()) {
             if (!new ModuleReporter(module).buildsInCheckout()) {
                 throw new MavenExecutionException(ModuleReporter.OUTSIDE, module.getFile());
             }
             describe(module);
             module.getBuildPlugins().stream()
-                    .filter(plugin -> isUnneeded(plugin, scenarios))
+                    .filter(plugin -> isUnneeded(plugin.getArtifactId(), scenarios))
                     .forEach(plugin -> plugin.setExecutions(new ArrayList<>()));
         }
     }
@@ -95,6 +115,8 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         String phase = scenarios || Exchange.isSet("whole") ? "package" : "test";
         List<String> goals = given.stream()
                 .filter(goal -> !goal.equals("clean"))
+                .filter(goal ->
+                        !goal.matches("[^:]+:[^:]+") || pluginsOf(goal).noneMatch(name -> isUnneeded(name, scenarios)))
                 .map(goal -> goal.replaceFirst("^(install|deploy)$", "verify").replaceFirst("^test$", phase))
                 .collect(toCollection(ArrayList::new));
         if (goals.isEmpty()) {
@@ -107,9 +129,14 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         return goals;
     }
 
+    /** The plugins that a goal such as {@code checkstyle:check} may belong to. */
+    private static Stream<String> pluginsOf(String goal) {
+        String prefix = goal.substring(0, goal.indexOf(':'));
+        return Stream.of("maven-" + prefix + "-plugin", prefix + "-maven-plugin", prefix + "-plugin");
+    }
+
     /** A scenario may run a distribution that contains the Javadoc. */
-    private static boolean isUnneeded(Plugin plugin, boolean scenarios) {
-        String name = plugin.getArtifactId();
+    private static boolean isUnneeded(String name, boolean scenarios) {
         boolean optional = CHECKS.matcher(name).matches()
                 || (!scenarios && name.matches("maven-javadoc-plugin|dokka-maven-plugin"));
         return (optional && !Exchange.isSet("plain"))
@@ -125,15 +152,21 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     @Override
     public void afterSessionEnd(MavenSession session) {
         for (MavenProject module : session.getProjects()) {
+            InPlaceListener.after(module);
             new ModuleReporter(module).reportModel();
             BuildSummary summary = session.getResult().getBuildSummary(module);
             if (summary instanceof BuildFailure) {
                 String reason =
                         String.valueOf(((BuildFailure) summary).getCause().getMessage());
-                Exchange.report(
-                        module,
-                        reason.matches("(?s)[^\n]*:maven-(surefire|failsafe)-plugin:.*") ? "crashed" : "broken",
-                        reason);
+                if (!reason.matches("(?s)[^\n]*:maven-(surefire|failsafe)-plugin:.*")) {
+                    Exchange.report(module, "broken", reason);
+                } else if (!Exchange.isSet("in-place")
+                        || Pattern.compile(Exchange.setting("crash").get(0))
+                                .matcher(reason)
+                                .find()) {
+                    // in place, a failed test ends the module's build too
+                    Exchange.report(module, "crashed", reason);
+                }
             } else if (summary == null) {
                 Exchange.report(module, "broken", "");
             }

@@ -44,9 +44,23 @@ final class CountedJvm {
         this.parameters = parameters;
     }
 
-    /** @param project all its modules */
+    /** Why the agent cannot count this JVM as it is; continues "because". */
+    Optional<String> obstacle() throws ReflectiveOperationException {
+        int version = versionOf(configuredJava());
+        return !forks()
+                ? Optional.of("the tests run in Maven's own JVM")
+                : version < OLDEST_JAVA ? Optional.of("the tests run on Java " + version) : Optional.empty();
+    }
+
+    /** Removes any {@link #obstacle}, allows for the agent's slowdown, and adds the agent. */
     void attachAgent(List<MavenProject> project) throws ReflectiveOperationException {
         fork();
+        addAgent(project);
+    }
+
+    /** @param project all its modules */
+    void addAgent(List<MavenProject> project) throws ReflectiveOperationException {
+        parameters.set("forkedProcessExitTimeoutInSeconds", EXIT_TIMEOUT_SECONDS);
         Path counts = Exchange.scratch(module, "counts");
         Exchange.report(module, "counts", counts);
         List<String> defaults = new ArrayList<>(Exchange.setting("default-options"));
@@ -95,14 +109,17 @@ final class CountedJvm {
                 : Arrays.stream(children).anyMatch(CountedJvm::hasClasses);
     }
 
+    private boolean forks() throws ReflectiveOperationException {
+        return !parameters.get("forkCount").equals("0")
+                && !parameters.get("forkMode").matches("never|none");
+    }
+
     private void fork() throws ReflectiveOperationException {
-        if (parameters.get("forkCount").equals("0")
-                || parameters.get("forkMode").matches("never|none")) {
+        if (!forks()) {
             parameters.set("forkCount", "1");
             parameters.set("forkMode", "once");
             Exchange.report(module, "forked", "");
         }
-        parameters.set("forkedProcessExitTimeoutInSeconds", EXIT_TIMEOUT_SECONDS);
         String timeout = parameters.get("forkedProcessTimeoutInSeconds");
         if (Exchange.isSet("mixed")) {
             parameters.set(
@@ -118,7 +135,7 @@ final class CountedJvm {
         Optional<String> java = configuredJava();
         int own = versionOf(java);
         int version = own;
-        if (own < OLDEST_JAVA) {
+        if (own < OLDEST_JAVA && !Exchange.isSet("in-place")) {
             Exchange.report(module, "old-java", own);
             java = Optional.of(Exchange.setting("java").get(0));
             version = versionOf(java);

@@ -43,7 +43,8 @@ final class ModuleReporter {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        boolean inside = real.startsWith(Exchange.setting("checkout").get(0));
+        boolean inside = Exchange.isSet("in-place")
+                || real.startsWith(Exchange.setting("checkout").get(0));
         if (!inside) {
             report("outside", folder);
         }

@@ -17,6 +17,10 @@ public final class TestConfigurer implements MojoExecutionListener {
 
     @Override
     public void beforeMojoExecution(MojoExecutionEvent event) throws MojoExecutionException {
+        if (Exchange.isSet("in-place")) {
+            InPlaceListener.before(event);
+            return;
+        }
         MojoExecution execution = event.getExecution();
         MavenProject module = event.getProject();
         Parameters parameters = new Parameters(event.getMojo());
@@ -39,7 +43,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         }
     }
 
-    private static void reportClassPath(MavenProject module) throws DependencyResolutionRequiredException {
+    static void reportClassPath(MavenProject module) throws DependencyResolutionRequiredException {
         module.getTestClasspathElements().forEach(entry -> Exchange.report(module, "classpath", entry));
     }
 
@@ -124,7 +128,9 @@ public final class TestConfigurer implements MojoExecutionListener {
 
     @Override
     public void afterMojoExecutionSuccess(MojoExecutionEvent event) {
-        if (runsTests(event.getExecution())) {
+        if (Exchange.isSet("in-place")) {
+            InPlaceListener.after(event.getProject());
+        } else if (runsTests(event.getExecution())) {
             Exchange.report(event.getProject(), "tested", System.currentTimeMillis());
         }
     }
@@ -134,7 +140,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         afterMojoExecutionSuccess(event);
     }
 
-    private static boolean runsTests(MojoExecution execution) {
+    static boolean runsTests(MojoExecution execution) {
         return execution.getArtifactId().matches("maven-(surefire|failsafe)-plugin");
     }
 }

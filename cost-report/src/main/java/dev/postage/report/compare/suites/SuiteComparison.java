@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * @param limits the limits as the user wrote them; each applies in the modules that have a matching test
  * @param strict whether small growth fails too
  * @param inShard whether these are only some of the tests
+ * @param buildPassed whether the user's own build has passed, so that a failing test or module is only not checked
  */
 public record SuiteComparison(
         String base,
@@ -46,7 +47,8 @@ public record SuiteComparison(
         Set<String> unchangedFiles,
         List<String> limits,
         boolean strict,
-        boolean inShard) {
+        boolean inShard,
+        boolean buildPassed) {
 
     /**
      * Adds one report for each module with tests, and one for each test or module that has begun to fail.
@@ -92,7 +94,7 @@ public record SuiteComparison(
         SavedSuites then = before.updated(earlier);
         CountedSuites today = now.updated(later, unequal);
         return new SuiteComparison(
-                base, then, today, moved, edits, hot, files, unchangedFiles, limits, strict, inShard);
+                base, then, today, moved, edits, hot, files, unchangedFiles, limits, strict, inShard, buildPassed);
     }
 
     /** Any module's tests may run a changed method. Each gets those that it has checked, and the first also gets the rest. */
@@ -120,6 +122,9 @@ public record SuiteComparison(
     }
 
     private Map<String, ReportDocument> newFailures() {
+        if (buildPassed) {
+            return Map.of();
+        }
         Stream<Failed> tests = now.failing().stream()
                 .filter(test -> !before.failing().contains(test)
                         && (before.ran().contains(test) || !before.troubles().containsKey(test.module())))

@@ -68,15 +68,29 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
                                 + " that works, as in 'postage compare " + commit.hash() + "~1'");
     }
 
+    /**
+     * Completes a first run that was made elsewhere.
+     *
+     * @param plain a run without the agent that includes its failed tests
+     */
+    CountedSuites count(BuildResult first, Optional<BuildResult> plain, boolean inShard)
+            throws LaunchException, IOException, InterruptedException {
+        return requireTests(complete(first, plain.isPresent() ? Run.of(plain.get()) : Run.NONE, inShard), inShard, "");
+    }
+
     private CountedSuites countWhatRuns(boolean inShard) throws LaunchException, IOException, InterruptedException {
         BuildResult first = builds.run(
                 "testing",
                 commit,
                 TestSelection.ordinary(
                         List.of(), Set.of(), agent(/* longTimeouts= */ false, /* skipsFailures= */ false)));
+        return complete(first, withoutAgent(first, TestOutcomes.of(first)), inShard);
+    }
+
+    private CountedSuites complete(BuildResult first, Run uncounted, boolean inShard)
+            throws LaunchException, IOException, InterruptedException {
         TestOutcomes outcomes = TestOutcomes.of(first);
         Set<ReportedTest> failed = outcomes.failures().keySet();
-        Run uncounted = withoutAgent(first, outcomes);
         TestOutcomes plain = uncounted.outcomes();
         ModuleSuites counts = new ModuleSuites(first, outcomes, troubles(first, uncounted));
         Map<ReportedTest, TestStatus> statuses = new LinkedHashMap<>();
@@ -167,16 +181,25 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
         return counts.suites();
     }
 
-    private Optional<SuiteAgent> agent(boolean longTimeouts, boolean skipsFailures) {
+    Optional<SuiteAgent> agent(boolean longTimeouts, boolean skipsFailures) {
         return Optional.of(agent.with(
                 "timeouts=" + (longTimeouts ? "long" : "usual"), "failures=" + (skipsFailures ? "skip" : "count")));
     }
 
     private Run again(String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException {
-        if (tests.isEmpty()) {
-            return Run.NONE;
-        }
+        return tests.isEmpty() ? Run.NONE : Run.of(runClasses(step, first, tests, agent));
+    }
+
+    /** Runs the classes of some tests of another run without the agent. */
+    BuildResult checkFailed(BuildResult first, Collection<ReportedTest> tests)
+            throws LaunchException, IOException, InterruptedException {
+        return runClasses(CHECKING, first, tests, Optional.empty());
+    }
+
+    private BuildResult runClasses(
+            String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
+            throws LaunchException, IOException, InterruptedException {
         List<Path> modules =
                 first.folders(tests.stream().map(ReportedTest::module).toList());
         BuildResult result =
@@ -185,7 +208,7 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
             // the build reaches a test only through another class, such as a suite
             result = builds.run(step, commit, TestSelection.ordinary(modules, Set.of(), agent));
         }
-        return Run.of(result);
+        return result;
     }
 
     /**

@@ -58,7 +58,14 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
      * @throws LaunchException if it cannot be started, or its output cannot be read
      */
     public Result run(List<String> command, Cleanup cleanup) throws LaunchException, InterruptedException {
-        Cleanup.Held<ToolProcess> held = cleanup.hold(() -> new ToolProcess(started(command)), ToolProcess::close);
+        ProcessBuilder builder = builder(command).redirectErrorStream(true);
+        // in a Git hook, these would make a build or a test that runs Git work on the user's repository
+        builder.environment().keySet().removeIf(GIT_VARIABLE.asMatchPredicate());
+        return run(builder, cleanup);
+    }
+
+    private Result run(ProcessBuilder builder, Cleanup cleanup) throws LaunchException, InterruptedException {
+        Cleanup.Held<ToolProcess> held = cleanup.hold(() -> new ToolProcess(started(builder)), ToolProcess::close);
         boolean hasDaemon = false;
         try {
             String text = new String(held.value().await(), StandardCharsets.UTF_8);
@@ -75,7 +82,7 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
                             ? text
                             : Secrets.inEnvironment(System.getenv(), directory).hideCredentialsIn(text));
         } catch (IOException e) {
-            throw new LaunchException(command.get(0) + " ended unexpectedly: " + e.getMessage());
+            throw new LaunchException(builder.command().get(0) + " ended unexpectedly: " + e.getMessage());
         } finally {
             if (!hasDaemon) {
                 held.close();
@@ -83,12 +90,23 @@ public record ExternalTool(Path directory, Map<String, String> variables, String
         }
     }
 
-    private Process started(List<String> command) throws LaunchException {
-        ProcessBuilder builder = new ProcessBuilder(WindowsArguments.quotedIfNeeded(command))
-                .directory(directory.toFile())
-                .redirectErrorStream(true);
-        // in a Git hook, these would make a build or a test that runs Git work on the user's repository
-        builder.environment().keySet().removeIf(GIT_VARIABLE.asMatchPredicate());
+    /**
+     * Runs it to its end as the user would, with their console and exactly the {@link #variables}.
+     *
+     * @return its exit code
+     * @throws LaunchException if it cannot be started
+     */
+    public int runOnConsole(List<String> command, Cleanup cleanup) throws LaunchException, InterruptedException {
+        ProcessBuilder builder = builder(command).inheritIO();
+        builder.environment().keySet().retainAll(variables.keySet());
+        return run(builder, cleanup).exitCode();
+    }
+
+    private ProcessBuilder builder(List<String> command) {
+        return new ProcessBuilder(WindowsArguments.quotedIfNeeded(command)).directory(directory.toFile());
+    }
+
+    private Process started(ProcessBuilder builder) throws LaunchException {
         builder.environment().putAll(variables);
         try {
             return builder.start();

@@ -293,7 +293,8 @@ final class SuiteCacheIT {
                         List.of(),
                         Map.of(),
                         Map.of(),
-                        new Adjustments(true, false, List.of(), List.of(), false, List.of(), List.of(), List.of()),
+                        new Adjustments(
+                                false, true, false, List.of(), List.of(), false, List.of(), List.of(), List.of()),
                         new BuildLog("", new Secrets(Path.of("")))));
     }
 }

@@ -233,7 +233,13 @@ final class WorkingCopyTest {
         for (List<String> files : List.of(List.of("build.gradle.kts", "gradlew"), List.of("pom.xml", "mvnw"))) {
             sh("app", "mkdir -p sub; touch sub/" + files.get(0) + "; echo 'echo $0; exit 7' > " + files.get(1));
             Build build = new Build(
-                    folder.resolve("app"), copy("app/sub").prefix(), List.of(), false, cleanup, new Progress());
+                    folder.resolve("app"),
+                    folder.resolve("scratch"),
+                    copy("app/sub").prefix(),
+                    List.of(),
+                    false,
+                    cleanup,
+                    new Progress());
             assertThat(build.runAgain(TestSelection.NONE, "testing").breakdown())
                     .contains("exit code 7: " + files.get(1));
         }

@@ -124,7 +124,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         unchanged,
                         Stream.ofNullable(script.get("limit")).toList(),
                         options.contains("strict"),
-                        shard.isPresent())
+                        shard.isPresent(),
+                        options.contains("in-place"))
                 .addTo(findings, counter(BASE), counter(NOW))
                 .forEach(methods::add);
         findings.uncheckedModules().addAll(now.lackingCounts());
@@ -256,7 +257,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         ? Map.of()
                         : Map.of(module.name(), writeCounts(commit, tests)),
                 crashes ? Map.of(module.name(), new BuildResult.Failure("the JVM crashed", true)) : failures(commit),
-                new Adjustments(true, false, List.of(), List.of(), false, List.of(), List.of(), List.of()),
+                new Adjustments(false, true, false, List.of(), List.of(), false, List.of(), List.of(), List.of()),
                 new BuildLog("", new Secrets(folder)));
     }
 

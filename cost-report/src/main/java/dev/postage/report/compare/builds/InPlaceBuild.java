@@ -1,0 +1,172 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.builds.BuildExchange.Fact;
+import dev.postage.report.compare.builds.BuildExchange.Facts;
+import dev.postage.report.compare.builds.BuildResult.Status;
+import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The user's own build, in their working tree and on their console. Postage only adds its agent, so that the build
+ * passes and fails as it would without Postage. Not thread-safe.
+ */
+public final class InPlaceBuild {
+    private final Path directory;
+    private final Path root;
+    private final BuildTool tool;
+    private final List<String> arguments;
+    private final Map<String, String> environment;
+    private final Steps steps;
+    private final Cleanup cleanup;
+    private final List<String> counted = new ArrayList<>();
+    private OptionalInt exitCode = OptionalInt.empty();
+    private int latestCode;
+    private boolean suspect;
+    private Optional<String> failure = Optional.empty();
+
+    /**
+     * One run of the build.
+     *
+     * @param suspect whether a test has failed, or its JVM has broken down, in a module that ran with the agent
+     * @param uncounted why tests ran without the agent although their counts are wanted; continues "because"
+     */
+    public record Attempt(BuildResult result, boolean passed, boolean suspect, Optional<String> uncounted) {}
+
+    /** Makes attempts with the tests that a comparison has chosen. */
+    public interface Runs {
+        /**
+         * Runs the build. The tests that an earlier run has counted run without the agent.
+         *
+         * @return empty if the build has not loaded Postage
+         * @throws LaunchException if it cannot be started
+         */
+        Optional<Attempt> run(Optional<SuiteAgent> agent) throws LaunchException, IOException, InterruptedException;
+    }
+
+    /**
+     * @param directory where the user started the command
+     * @param arguments the user's, for the build tool; none to run the tests
+     * @throws LaunchException if there is no build file
+     * @throws OutsideEffects.RefusedException if an argument has effects outside the machine
+     */
+    public InPlaceBuild(
+            Path directory, List<String> arguments, Map<String, String> environment, Steps steps, Cleanup cleanup)
+            throws LaunchException, IOException {
+        OutsideEffects.refuseIn(arguments);
+        this.directory = directory.toRealPath();
+        this.root = BuildTool.nearestBuild(this.directory, this.directory.getRoot());
+        this.tool = BuildTool.in(root, root, cleanup);
+        this.arguments = arguments.isEmpty() ? List.of("test") : List.copyOf(arguments);
+        this.environment = Map.copyOf(environment);
+        this.steps = steps;
+        this.cleanup = cleanup;
+    }
+
+    /** Whether the latest run has passed, even if it has ignored failed tests. */
+    public boolean passed() {
+        return exitCode.equals(OptionalInt.of(0));
+    }
+
+    /**
+     * Makes sure that the user gets their build, whatever has happened to the comparison.
+     *
+     * @throws LaunchException if it has failed, or cannot be started
+     */
+    public void finish() throws LaunchException, InterruptedException {
+        if (exitCode.isEmpty()) {
+            failure = Optional.empty();
+            exitCode = OptionalInt.of(start("running your build without Postage", arguments, Map.of()));
+        }
+        if (!passed()) {
+            throw new LaunchException("your build failed"
+                    + failure.map(reason -> ": " + reason).orElse(" with exit code " + exitCode.getAsInt())
+                    + ". Its output is above");
+        }
+    }
+
+    /** The same as {@link #finish}, once it is known that the agent has not caused the failures of the latest run. */
+    public void accept() throws LaunchException, InterruptedException {
+        if (suspect) {
+            exitCode = OptionalInt.of(latestCode);
+        }
+        finish();
+    }
+
+    /** The user's locale, which Postage's launcher may have replaced. An empty value means the same as none. */
+    String locale() {
+        return environment.getOrDefault("LC_ALL", "");
+    }
+
+    /** One of the {@link Runs}, for which {@code build} has written the other settings of the exchange. */
+    Optional<Attempt> run(BuildExchange exchange, Build build)
+            throws LaunchException, IOException, InterruptedException {
+        exchange.set("in-place", true);
+        exchange.set("counted", counted);
+        exchange.set("refused", List.of(OutsideEffects.STEP.pattern()));
+        exchange.set("default-options", SuiteAgent.JIT_OPTIONS);
+        exitCode = OptionalInt.empty();
+        suspect = false;
+        latestCode = start(
+                counted.isEmpty()
+                        ? "running your build"
+                        : "running your build again, because tests may have failed only with the agent",
+                tool.withPostage(arguments, exchange),
+                Map.of(BuildExchange.VARIABLE, exchange.folder().toString()));
+        Facts facts = exchange.facts();
+        if (facts.has("refused")) {
+            throw new OutsideEffects.RefusedException(facts.values("refused").get(0));
+        }
+        Set<Path> counting = facts.withKey("counting").map(Fact::module).collect(Collectors.toSet());
+        // a failure is only final once it is clear that Postage has not caused it
+        if (latestCode == 0 || (facts.has("reactor") && counting.isEmpty())) {
+            exitCode = OptionalInt.of(latestCode);
+        }
+        if (!facts.has("output")) {
+            return Optional.empty();
+        }
+        facts.withKey("counting").forEach(fact -> counted.add(fact.module() + "\t" + fact.value()));
+        BuildResult result = build.readInPlace(tool, root, facts);
+        List<BuildResult.Outcome> failed = result.outcomes().stream()
+                .filter(test -> test.status() == Status.FAILED)
+                .toList();
+        boolean crashed = facts.withKey("crashed").map(Fact::module).anyMatch(counting::contains);
+        suspect = crashed || failed.stream().anyMatch(test -> counting.contains(test.module()));
+        if (!suspect) {
+            exitCode = OptionalInt.of(latestCode);
+        }
+        failure = failed.stream().map(InPlaceBuild::described).findFirst().or(result::breakdown);
+        Optional<String> uncounted = crashed
+                ? Optional.of("a test JVM broke down with the agent")
+                : facts.values("uncounted").stream().findFirst();
+        return Optional.of(new Attempt(result, latestCode == 0, suspect, uncounted));
+    }
+
+    private static String described(BuildResult.Outcome test) {
+        return test.className() + (test.name().isEmpty() ? "" : "." + test.name()) + " fails with "
+                + test.message().lines().findFirst().orElse("no message");
+    }
+
+    private int start(String step, List<String> words, Map<String, String> added)
+            throws LaunchException, InterruptedException {
+        List<String> command = new ArrayList<>(tool.command());
+        command.addAll(words);
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.putAll(added);
+        steps.step(step);
+        // progress would be drawn over the build's output
+        steps.step("");
+        return new ExternalTool(directory, variables, command.get(0) + " cannot be started. Put it on the PATH")
+                .runOnConsole(command, cleanup);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.postage.report.compare.extension;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.maven.execution.MojoExecutionEvent;
+import org.apache.maven.project.MavenProject;
+
+/** One execution of Surefire or Failsafe in the user's own build, which gets the agent and is otherwise left alone. */
+final class InPlaceTests {
+    /** Holds the execution that is running in a module. */
+    private static final String RUNNING = "postage.execution";
+
+    private final MavenProject module;
+    private final Parameters parameters;
+    private final String name;
+    private final Map<Path, FileTime> earlierReports = new HashMap<>();
+
+    InPlaceTests(MojoExecutionEvent event, Parameters parameters) {
+        this.module = event.getProject();
+        this.parameters = parameters;
+        this.name = event.getExecution().getArtifactId() + " "
+                + event.getExecution().getExecutionId();
+    }
+
+    void begin(MojoExecutionEvent event) throws ReflectiveOperationException, IOException {
+        if (Exchange.isSet("shard")) {
+            new ShardClasses().applyTo(parameters);
+            parameters.set("failIfNoTests", false);
+            parameters.set("failIfNoSpecifiedTests", false);
+        }
+        if (module.getContextValue(BuildPlanner.TESTED) == null
+                || event.getExecution().getGoal().equals("verify")) {
+            return;
+        }
+        CountedJvm jvm = new CountedJvm(module, parameters);
+        Optional<String> obstacle = hasTests() ? obstacle(jvm) : Optional.empty();
+        if (obstacle.isPresent()) {
+            Exchange.report(module, "uncounted", obstacle.get());
+            return;
+        }
+        earlierReports.putAll(reports());
+        module.setContextValue(RUNNING, this);
+        if (Exchange.isSet("agent") && !Exchange.setting("counted").contains(Exchange.folderOf(module) + "\t" + name)) {
+            Exchange.report(module, "counting", name);
+            jvm.addAgent(event.getSession().getAllProjects());
+        }
+    }
+
+    private boolean hasTests() throws ReflectiveOperationException {
+        return !parameters.get("skip").equals("true")
+                && !parameters.get("skipTests").equals("true")
+                && (new File(parameters.get("testClassesDirectory")).isDirectory()
+                        || parameters.value("dependenciesToScan").isPresent());
+    }
+
+    /** What a copy of the build would change in order to count these tests. */
+    private Optional<String> obstacle(CountedJvm jvm) throws ReflectiveOperationException {
+        Parameters reporter =
+                new Parameters(parameters.value("statelessTestsetReporter").orElseGet(Object::new));
+        boolean renamed = !parameters.get("reportNameSuffix").isEmpty();
+        for (String option : new String[] {"disable", "usePhrasedTestCaseClassName", "usePhrasedTestCaseMethodName"}) {
+            renamed |= reporter.get(option).equals("true");
+        }
+        if (renamed || parameters.get("disableXmlReport").equals("true")) {
+            return Optional.of("the XML reports lack the names of the test methods");
+        }
+        Stream<String> agents =
+                Stream.of(parameters.get("argLine"), module.getProperties().getProperty("argLine", ""));
+        Optional<String> tool = Stream.concat(module.getArtifactMap().keySet().stream(), agents)
+                .map(InPlaceTests::disturbingTool)
+                .filter(found -> !found.isEmpty())
+                .findFirst();
+        return tool.isPresent() ? Optional.of("the tests use " + tool.get()) : jvm.obstacle();
+    }
+
+    /** The probes of the first two would be counted, and Postage's own tests and agent would be counted twice. */
+    private static String disturbingTool(String libraryOrOptions) {
+        if (libraryOrOptions.startsWith("com.code-intelligence:jazzer")) {
+            return "Jazzer";
+        }
+        if (libraryOrOptions.matches("(?s).*-javaagent:.*kover-jvm-agent.*")) {
+            return "Kover";
+        }
+        return libraryOrOptions.matches("(?s)dev\\.postage:postage-junit|.*-javaagent:[^=]*postage[^=/\\\\]*\\.jar.*")
+                ? "Postage's plugin or cost tests"
+                : "";
+    }
+
+    /** Hands Postage a copy of the reports that the module's execution has written. The folder may have older ones. */
+    static void end(MavenProject module) throws ReflectiveOperationException, IOException {
+        InPlaceTests running = (InPlaceTests) module.getContextValue(RUNNING);
+        if (running == null) {
+            return;
+        }
+        module.setContextValue(RUNNING, null);
+        Path copies = Files.createDirectories(Exchange.scratch(module, running.name));
+        for (Map.Entry<Path, FileTime> report : running.reports().entrySet()) {
+            if (!report.getValue().equals(running.earlierReports.get(report.getKey()))) {
+                Path file = report.getKey();
+                Files.copy(file, copies.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        Exchange.report(module, "reports", copies);
+    }
+
+    private Map<Path, FileTime> reports() throws ReflectiveOperationException, IOException {
+        Map<Path, FileTime> reports = new HashMap<>();
+        File[] files =
+                new File(parameters.get("reportsDirectory")).listFiles((folder, file) -> file.matches("TEST-.*\\.xml"));
+        for (File file : files == null ? new File[0] : files) {
+            reports.put(file.toPath(), Files.getLastModifiedTime(file.toPath()));
+        }
+        return reports;
+    }
+}
