@@ -210,7 +210,9 @@ final class BaselineWriter {
     private static List<String> shared(Collection<Recorded> entries, Function<Recorded, List<String>> items) {
         return entries.stream()
                 .map(items)
-                .reduce((some, others) -> some.stream().filter(others::contains).toList())
+                .reduce((some, others) -> some.equals(others)
+                        ? some
+                        : some.stream().filter(others::contains).toList())
                 .orElse(List.of());
     }
 
@@ -232,7 +234,9 @@ final class BaselineWriter {
     }
 
     private static List<String> without(List<String> items, List<String> shared) {
-        return items.stream().filter(item -> !shared.contains(item)).toList();
+        return items.equals(shared)
+                ? List.of()
+                : items.stream().filter(item -> !shared.contains(item)).toList();
     }
 
     private void optionalLine(String kind, List<String> fields) {

@@ -8,6 +8,8 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.suite.TestCost;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Chooses the {@link LimitProfile} for a suite's rows. The strict limits are saved with each row. Unless the gate is strict too, breaking them only
@@ -17,6 +19,9 @@ public final class SuiteLimits {
     private static final List<DefaultLimit> FAILING = DefaultLimit.parseAll(LimitProfile.SUITE.limits());
     private static final List<DefaultLimit> FAILING_IF_REPEATABLE =
             DefaultLimit.parseAll(LimitProfile.SUITE_REPEATABLE.limits());
+
+    /** By refinements and metrics, which thousands of rows share. */
+    private static final Map<List<?>, List<DefaultLimit>> STRICT = new ConcurrentHashMap<>();
 
     private SuiteLimits() {}
 
@@ -83,10 +88,13 @@ public final class SuiteLimits {
 
     /** The last refinement that lists a metric sets its limit. */
     private static List<DefaultLimit> strict(List<LimitProfile> refinements, List<MetricId> metrics) {
-        return DefaultLimit.of(
-                metric -> refinements.stream()
-                        .filter(profile -> profile.ownGrowth(metric.type()).isPresent())
-                        .reduce(LimitProfile.STRICT, (earlier, later) -> later),
-                metrics);
+        return STRICT.computeIfAbsent(
+                List.of(List.copyOf(refinements), List.copyOf(metrics)),
+                any -> DefaultLimit.of(
+                        metric -> refinements.stream()
+                                .filter(profile ->
+                                        profile.ownGrowth(metric.type()).isPresent())
+                                .reduce(LimitProfile.STRICT, (earlier, later) -> later),
+                        metrics));
     }
 }

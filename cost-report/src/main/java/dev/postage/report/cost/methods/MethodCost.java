@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -108,13 +109,17 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     /** Adds up the records of one method or call. A large suite has millions, so they are not converted one by one. */
     public static MethodCost sum(List<InclusiveCost> records) {
         Map<String, Long> events = new HashMap<>();
-        records.forEach(raw -> raw.events().forEach((event, count) -> events.merge(event, count, Long::sum)));
-        return of(new InclusiveCost(
-                records.get(0).method(),
-                records.stream().mapToLong(InclusiveCost::entries).sum(),
-                records.stream().mapToLong(InclusiveCost::instructions).sum(),
-                records.stream().mapToLong(InclusiveCost::blocks).sum(),
-                events));
+        BiConsumer<String, Long> add = (event, count) -> events.merge(event, count, Long::sum);
+        long entries = 0;
+        long instructions = 0;
+        long blocks = 0;
+        for (InclusiveCost raw : records) {
+            entries += raw.entries();
+            instructions += raw.instructions();
+            blocks += raw.blocks();
+            raw.events().forEach(add);
+        }
+        return of(new InclusiveCost(records.get(0).method(), entries, instructions, blocks, events));
     }
 
     /** The stable key of the method that such a record belongs to. */
