@@ -61,6 +61,7 @@ import dev.postage.agent.probe.sql.StatementRegistry;
 import dev.postage.agent.repeats.RepeatWatcher;
 import dev.postage.agent.runtime.AgentHooks;
 import dev.postage.agent.runtime.CountingTransformer;
+import dev.postage.agent.runtime.JacocoHook;
 import dev.postage.agent.runtime.RuntimeTypeRegistry;
 import dev.postage.agent.runtime.SeedTransformer;
 import dev.postage.agent.runtime.SharedJvm;
@@ -213,11 +214,13 @@ final class AgentInstaller {
                 options.apart() ? Optional.of(origins) : Optional.empty(),
                 startup,
                 startupWriter);
+        // a measured JVM has to be exact, and JaCoCo would shift its hash codes
+        List<String> jacoco = options.pinned() ? List.of() : JacocoHook.arguments(VM.getRuntimeArguments());
         ExitWriter exit = new ExitWriter(
                 instrumentation,
                 options.out(),
                 options.threads(),
-                new Fingerprint(instrumentation, pinned(patcher, options), unit.word(), libraries),
+                new Fingerprint(instrumentation, pinned(patcher, options), unit.word(), libraries, jacoco),
                 registry,
                 coverage,
                 marks,
@@ -251,7 +254,10 @@ final class AgentInstaller {
             ContentionClasses.initialise();
             InstrumentedClassCache.warmUp(AgentClassGuard.file());
         }
-        LoadedClasses.instrument(instrumentation, transformer, coverage, startup);
+        if (!jacoco.isEmpty()) {
+            JacocoHook.install(instrumentation);
+        }
+        LoadedClasses.instrument(instrumentation, transformer, coverage, startup, jacoco);
         LambdaForms.regenerate(instrumentation);
         FindOpsLambdas.recreate();
         if (options.longTimeouts()) {

@@ -27,14 +27,20 @@ final class LoadedClasses {
             Instrumentation instrumentation,
             CountingTransformer transformer,
             CoverageLog coverage,
-            StartupClasses startup)
+            StartupClasses startup,
+            List<String> jacoco)
             throws ReflectiveOperationException, IOException {
         if (OtherAgents.javaAgentIn(VM.getRuntimeArguments())) {
             if (!startup.all().isEmpty()) {
                 throw new IOException(
                         "other agents need the JDK's original classes. Remove the jar of startup classes from --patch-module");
             }
-            AgentClassGuard.loadAll();
+            // JaCoCo is not shown the agent's classes
+            List<String> others = new ArrayList<>(List.of(VM.getRuntimeArguments()));
+            others.removeAll(jacoco);
+            if (OtherAgents.javaAgentIn(others.toArray(new String[0]))) {
+                AgentClassGuard.loadAll();
+            }
         }
         transformer.warmUp();
         loadTreeBins();

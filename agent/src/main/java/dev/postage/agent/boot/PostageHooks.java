@@ -127,6 +127,9 @@ public abstract class PostageHooks {
     /** The platform class loader's class with this name, or null if the program has not loaded it. */
     protected abstract Class<?> loadedPlatformClass(String name);
 
+    /** The transformer to call in place of a registered one, which is usually the same. */
+    protected abstract Object substitute(Object transformer);
+
     /** Bytes the VM has attributed to the current thread since it started. */
     protected abstract long allocated();
 

@@ -10,7 +10,11 @@ import java.util.regex.Pattern;
 public final class ClassFilter {
     private static final String COUNTERS = "java/lang/Postage";
 
+    /** JaCoCo's agent, as the beginning of an internal name. */
+    public static final String JACOCO = "org/jacoco/agent/rt/internal";
+
     private static final String[][] EXCLUDED = {
+        {JACOCO, "JaCoCo's agent"},
         {COUNTERS, "the agent's counters"},
         {"sun/instrument/", "runs only because an agent is there"},
     };

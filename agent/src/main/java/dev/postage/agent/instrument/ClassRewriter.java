@@ -1,6 +1,7 @@
 package dev.postage.agent.instrument;
 
 import dev.postage.agent.instrument.clock.ClockMethodVisitor;
+import dev.postage.agent.instrument.jacoco.ProbeFilter;
 import dev.postage.agent.instrument.lines.LineDigests;
 import dev.postage.agent.instrument.lines.LineScanner;
 import dev.postage.agent.instrument.lines.LineSplitter;
@@ -57,9 +58,11 @@ final class ClassRewriter extends ClassVisitor {
     public MethodVisitor visitMethod(
             int access, String name, String descriptor, String signature, String[] exceptions) {
         MethodVisitor written = cv.visitMethod(access, name, descriptor, signature, exceptions);
-        if (!ClassScanner.hasCode(access)) {
-            return written;
-        }
+        MethodVisitor rewriter = ClassScanner.hasCode(access) ? rewriter(written, access, name, descriptor) : written;
+        return rewriter == written ? written : new ProbeFilter(rewriter, written);
+    }
+
+    private MethodVisitor rewriter(MethodVisitor written, int access, String name, String descriptor) {
         MethodVisitor next =
                 timed ? new ClockMethodVisitor(written, scan.context().clock()) : written;
         MethodFacts facts = scan.facts().get(bodies++);

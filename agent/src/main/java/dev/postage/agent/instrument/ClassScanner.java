@@ -2,6 +2,7 @@ package dev.postage.agent.instrument;
 
 import dev.postage.agent.instrument.clock.ClockCalls;
 import dev.postage.agent.instrument.counting.CallPathEmitter;
+import dev.postage.agent.instrument.jacoco.ProbeFilter;
 import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.instrument.metric.ProbeSlotScan;
 import dev.postage.agent.instrument.plan.ClassContext;
@@ -107,16 +108,17 @@ final class ClassScanner extends ClassVisitor {
                 context.className(),
                 name,
                 volatileFields);
-        return layout == CounterLayout.PATHS
-                ? new ProbeSlotScan(
-                        new CallPathEmitter.Scan(found, scan),
-                        found,
-                        probes,
-                        context.className(),
-                        access,
-                        name,
-                        descriptor)
-                : scan;
+        return new ProbeFilter(
+                layout == CounterLayout.PATHS
+                        ? new ProbeSlotScan(
+                                new CallPathEmitter.Scan(found, scan),
+                                found,
+                                probes,
+                                context.className(),
+                                access,
+                                name,
+                                descriptor)
+                        : scan);
     }
 
     @Override

@@ -299,6 +299,11 @@ public final class AgentHooks extends PostageHooks {
     }
 
     @Override
+    protected Object substitute(Object transformer) {
+        return JacocoTransformer.around(transformer);
+    }
+
+    @Override
     protected long allocated() {
         return allocated.ofCurrentThread();
     }

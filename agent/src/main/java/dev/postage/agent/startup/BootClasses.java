@@ -108,6 +108,7 @@ public final class BootClasses {
         early("PostageIntrinsics"),
         early("PostageJdkHooks"),
         early("PostageAttachedAgents"),
+        early("PostageProbes"),
         lazy("PostageMainLocals"),
         lazy("PostageLoaders")
     };

@@ -12,11 +12,18 @@ final class AgentJarDetector {
 
     /** Whether the file is a jar of this agent; false if it cannot be read. */
     static boolean is(String file) {
+        return ENTRY.equals(entryOf(file));
+    }
+
+    /** The class with the agent's {@code premain}; empty if there is none, or the file cannot be read. */
+    static String entryOf(String file) {
         try (JarFile jar = new JarFile(file)) {
             Manifest manifest = jar.getManifest();
-            return manifest != null && ENTRY.equals(manifest.getMainAttributes().getValue("Premain-Class"));
+            String entry =
+                    manifest == null ? null : manifest.getMainAttributes().getValue("Premain-Class");
+            return entry == null ? "" : entry;
         } catch (IOException e) {
-            return false;
+            return "";
         }
     }
 }

@@ -31,6 +31,7 @@ public final class Fingerprint {
     private final String pinned;
     private final String unit;
     private final LibraryCheck libraries;
+    private final List<String> uncountedAgents;
     private final CompilerSettings execution;
     private final SortedMap<String, String> properties = new TreeMap<>();
 
@@ -39,12 +40,15 @@ public final class Fingerprint {
      *
      * @param pinned what is fixed in this JVM
      * @param unit what instructions are counted
+     * @param uncountedAgents the arguments that load agents on which the counts do not depend
      */
-    public Fingerprint(Instrumentation vm, String pinned, String unit, LibraryCheck libraries) {
+    public Fingerprint(
+            Instrumentation vm, String pinned, String unit, LibraryCheck libraries, List<String> uncountedAgents) {
         this.vm = vm;
         this.pinned = pinned;
         this.unit = unit;
         this.libraries = libraries;
+        this.uncountedAgents = uncountedAgents;
         this.execution = new CompilerSettings(System.getProperty("java.vm.info", ""));
         for (String property : PROPERTIES) {
             properties.put(property, System.getProperty(property, "unknown"));
@@ -94,7 +98,9 @@ public final class Fingerprint {
     }
 
     private void arguments(SortedMap<String, String> entries) {
-        List<String> arguments = ManagementFactory.getRuntimeMXBean().getInputArguments();
+        List<String> arguments =
+                new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        arguments.removeAll(uncountedAgents);
         List<String> flags = new ArrayList<>();
         for (String argument : arguments) {
             if (!OptionRedactor.isAgent(argument)) {

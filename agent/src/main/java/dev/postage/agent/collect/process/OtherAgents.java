@@ -65,6 +65,12 @@ public final class OtherAgents {
         return agents > 1;
     }
 
+    /** Whether an argument of the JVM loads JaCoCo's agent. */
+    public static boolean isJacoco(String argument) {
+        return argument.startsWith(JAVA)
+                && AgentJarDetector.entryOf(path(argument)).startsWith("org.jacoco.agent.rt.");
+    }
+
     private static boolean isOwn(String argument) {
         return argument.startsWith(JAVA) && AgentJarDetector.is(path(argument));
     }

@@ -1,5 +1,6 @@
 package dev.postage.agent.instrument.lines;
 
+import dev.postage.agent.instrument.jacoco.ProbeFilter;
 import dev.postage.agent.library.InlinedLines;
 import dev.postage.agent.library.LambdaOwners;
 import java.util.HashMap;
@@ -65,6 +66,6 @@ public final class LineScanner extends ClassVisitor {
         }
         LineDigests lines = new LineDigests(inlined, owners, name + "." + descriptor);
         methods.put(name + descriptor, lines);
-        return lines;
+        return new ProbeFilter(lines);
     }
 }

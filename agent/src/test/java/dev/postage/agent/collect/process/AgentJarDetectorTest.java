@@ -45,6 +45,14 @@ class AgentJarDetectorTest {
     }
 
     @Test
+    void recognisesJacocoByItsManifest() throws IOException {
+        String renamed = "-javaagent:" + jar("coverage.jar", "org.jacoco.agent.rt.internal_29a6edd.PreMain");
+        assertThat(OtherAgents.isJacoco(renamed + "=destfile=a.exec")).isTrue();
+        assertThat(OtherAgents.isJacoco("-javaagent:" + jar("jacoco.jar", "org.example.Agent")))
+                .isFalse();
+    }
+
+    @Test
     void namesTheOthersWithTheirPlaces() throws IOException {
         String own = "-javaagent:" + jar("renamed.jar", "dev.postage.agent.CostAgent") + "=out=postage-agent.jar";
         String first = "-javaagent:" + jar("postage-agent.jar", "org.example.Agent") + "=own=" + folder;

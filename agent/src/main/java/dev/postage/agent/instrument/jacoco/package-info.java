@@ -1,0 +1,2 @@
+/** Keeps JaCoCo's probes working, and out of the counts. */
+package dev.postage.agent.instrument.jacoco;
