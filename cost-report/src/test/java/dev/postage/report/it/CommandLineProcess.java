@@ -33,15 +33,22 @@ final class CommandLineProcess {
     /** The same with more options for its JVM, and more variables in its environment. */
     static CommandLineProcess start(
             Path folder, List<String> options, Map<String, String> variables, String... arguments) throws IOException {
+        return startIn(folder, folder, options, variables, List.of(arguments));
+    }
+
+    /** The same in another directory than that of its output. */
+    static CommandLineProcess startIn(
+            Path directory, Path folder, List<String> options, Map<String, String> variables, List<String> arguments)
+            throws IOException {
         Path temporary = Files.createDirectories(folder.resolve("temporary"));
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Djava.io.tmpdir=" + temporary));
         words.addAll(FLAGS);
         words.addAll(options);
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-        words.addAll(List.of(arguments));
+        words.addAll(arguments);
         ProcessBuilder command = new ProcessBuilder(words)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectOutput(folder.resolve("out").toFile())
                 .redirectError(folder.resolve("err").toFile());
         command.environment().putAll(variables);

@@ -131,9 +131,8 @@ public record BuildResult(
                 .toList();
         Map<String, Path> folders = new HashMap<>(later.counts);
         for (Map.Entry<String, Path> own : counts.entrySet()) {
-            Path folder = folders.computeIfAbsent(own.getKey(), any -> own.getValue());
-            for (Path file : FileTree.files(own.getValue(), "*")) {
-                Files.move(file, folder.resolve(file.getFileName()));
+            if (folders.putIfAbsent(own.getKey(), own.getValue()) != null) {
+                Files.move(own.getValue(), folders.get(own.getKey()).resolve("earlier"));
             }
         }
         return new BuildResult(later.modules, later.unreached, all, folders, later.failures, adjustments, log);

@@ -38,7 +38,7 @@ final class VerdictTableTest {
             "(base|now|mixed)( again| narrow| plain| seeded)?|code|change|hot|options|limit|accept|jar|outside|module"
                     + "|broken|cached|verdict|rule|needs|waiver|says|never says|saves|then runs");
 
-    private static final Pattern OPTIONS = Pattern.compile("( ?(strict|require-checked|rerun|save))*");
+    private static final Pattern OPTIONS = Pattern.compile("( ?(strict|require-checked|rerun|save|in-place))*");
 
     @TempDir
     Path folder;

@@ -1,0 +1,136 @@
+package dev.postage.report.compare.suites;
+
+import static dev.postage.report.compare.suites.ScriptedBuilds.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.postage.report.compare.builds.BuildResult;
+import dev.postage.report.compare.builds.InPlaceBuild.Attempt;
+import dev.postage.report.compare.builds.SuiteAgent;
+import dev.postage.report.compare.builds.TestSelection;
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Decides from scripted runs when the user's build runs again, and whether it stays failed. */
+final class InPlaceCountTest {
+    private static final String FAILS = "a=1k; b=1k fails";
+    private static final String PASSES = "a=1k; b=1k";
+
+    @TempDir
+    private Path folder;
+
+    private final List<String> notes = new ArrayList<>();
+    private final List<Boolean> hadAgent = new ArrayList<>();
+    private ScriptedBuilds builds;
+    private Optional<String> obstacle = Optional.empty();
+    private boolean ignoresFailures;
+    private boolean failsInEachRun;
+    private boolean passed;
+
+    @Test
+    void aPassingBuildRunsOnceAndNeedsNoCopy() throws Exception {
+        assertThat(count(Map.of("now", PASSES)).orElseThrow().suites().get("").tests())
+                .hasSize(2);
+        assertThat(builds.runs).containsExactly("now(a b)");
+    }
+
+    @Test
+    void aFailureThatTheCopyConfirmsNeedsNoSecondBuild() {
+        assertThatThrownBy(() -> count(Map.of("now", FAILS))).hasMessage("red");
+        assertThat(builds.runs).containsExactly("now(a b)", "now plain(b)");
+    }
+
+    @Test
+    void aTestThatFailsOnlyAfterAnotherIsFoundByTheSecondBuild() {
+        assertThatThrownBy(() -> count(Map.of("now", FAILS, "now alone", PASSES)))
+                .hasMessage("red");
+        assertThat(hadAgent).hasSize(2);
+    }
+
+    @Test
+    void aTestThatFailsOnlyWithTheAgentIsNotChecked() throws Exception {
+        CountedSuites counted = count(Map.of("now", FAILS, "now plain", PASSES)).orElseThrow();
+
+        assertThat(counted.statuses().values()).containsExactly(TestStatus.CUT_SHORT);
+        assertThat(builds.runs).containsExactly("now(a b)", "now plain(b)", "now plain(a b)", "now(b)");
+    }
+
+    @Test
+    void aTimeoutIsCountedWithMoreTime() throws Exception {
+        CountedSuites counted = count(Map.of("now", "a=1k; b=1k hangs", "now plain", PASSES, "now narrow", PASSES))
+                .orElseThrow();
+
+        assertThat(counted.statuses().values()).containsExactly(TestStatus.RECOUNTED);
+    }
+
+    @Test
+    void aFlakyTestIsNoPass() {
+        assertThatThrownBy(() -> count(Map.of("now", FAILS, "now plain", PASSES, "now narrow", PASSES)))
+                .isInstanceOfSatisfying(
+                        LaunchException.class,
+                        failure -> assertThat(failure.isNotComparable()).isTrue())
+                .hasMessageContainingAll("B.runs failed with wrong", "flaky");
+    }
+
+    @Test
+    void aBuildThatIgnoresARealFailureRunsOnce() throws Exception {
+        ignoresFailures = true;
+
+        assertThat(count(Map.of("now", FAILS)).orElseThrow().failing()).hasSize(1);
+        assertThat(hadAgent).hasSize(1);
+    }
+
+    @Test
+    void aBuildThatIgnoresTheAgentsFailureRunsAgainForItsReports() throws Exception {
+        ignoresFailures = true;
+
+        assertThat(count(Map.of("now", FAILS, "now plain", PASSES))).isPresent();
+        assertThat(hadAgent).hasSize(2);
+    }
+
+    @Test
+    void theThirdBuildHasNoAgentAndLeavesCountingToTheCopy() throws Exception {
+        failsInEachRun = true;
+
+        assertThat(count(Map.of("now", FAILS, "now plain", PASSES))).isEmpty();
+        assertThat(hadAgent).containsExactly(true, true, false);
+        assertThat(notes).singleElement().asString().contains("several modules");
+    }
+
+    @Test
+    void testsThatNeedMoreThanTheAgentAreLeftToTheCopy() throws Exception {
+        obstacle = Optional.of("the tests run on Java 11");
+
+        assertThat(count(Map.of("now", PASSES))).isEmpty();
+        assertThat(notes).singleElement().asString().endsWith("because the tests run on Java 11.");
+    }
+
+    private Optional<CountedSuites> count(Map<String, String> script) throws Exception {
+        builds = new ScriptedBuilds(folder, script);
+        return new InPlaceCount(this::attempt, this::requirePass, builds.counter(NOW), notes::add).count(false);
+    }
+
+    /** As in a real build, tests that were counted once run without the agent. */
+    private Optional<Attempt> attempt(Optional<SuiteAgent> agent) throws IOException {
+        Optional<SuiteAgent> used = agent.filter(any -> hadAgent.isEmpty() || failsInEachRun);
+        hadAgent.add(agent.isPresent());
+        BuildResult result = builds.run("", NOW, TestSelection.ordinary(List.of(), Set.of(), used));
+        boolean failed = !TestOutcomes.of(result).failures().isEmpty();
+        passed = !failed || ignoresFailures;
+        return Optional.of(new Attempt(result, passed, failed && used.isPresent(), obstacle));
+    }
+
+    private void requirePass() throws LaunchException {
+        if (!passed) {
+            throw new LaunchException("red");
+        }
+    }
+}
