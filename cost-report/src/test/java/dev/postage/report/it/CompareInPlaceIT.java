@@ -41,14 +41,14 @@ final class CompareInPlaceIT {
     @Test
     void aPushFillsTheCacheSoThatAPullRequestRunsOnlyItsOwnBuild() throws Exception {
         modules("", "", "");
-        compare(0, Map.of(), "--", "package");
+        compare(0, Map.of(), "--", "clean", "package");
         assertThat(takeRuns()).containsExactly("a counted in place", "b counted in place");
         shop.till("b", 99);
         shop.commitOnBranch("Remove an item");
 
         CommandLineRun run = compare(0, PULL_REQUEST, "--", "clean", "package");
 
-        assertThat(takeRuns()).containsExactly("a in place", "b counted in place");
+        assertThat(takeRuns()).as(run.err()).containsExactly("a in place", "b counted in place");
         assertThat(run.out()).contains("BUILD SUCCESS", "1 checked").doesNotContain("added");
         assertThat(folder.resolve("shop/a/target/a-1.jar")).exists();
         shop.sh("test \"$(git status --porcelain)\" = ' M b/src/main/java/b/Till.java'");

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import java.util.UUID;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
@@ -132,7 +133,11 @@ public record BuildResult(
         Map<String, Path> folders = new HashMap<>(later.counts);
         for (Map.Entry<String, Path> own : counts.entrySet()) {
             if (folders.putIfAbsent(own.getKey(), own.getValue()) != null) {
-                Files.move(own.getValue(), folders.get(own.getKey()).resolve("earlier"));
+                // a later JVM may have had the same process ID
+                String prefix = UUID.randomUUID() + "-";
+                for (Path file : FileTree.files(own.getValue(), "*")) {
+                    Files.move(file, folders.get(own.getKey()).resolve(prefix + file.getFileName()));
+                }
             }
         }
         return new BuildResult(later.modules, later.unreached, all, folders, later.failures, adjustments, log);
