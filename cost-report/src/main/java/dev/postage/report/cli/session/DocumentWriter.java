@@ -149,7 +149,7 @@ public final class DocumentWriter {
         boolean coloured = console.coloured(terminal());
         // no build plugin compares two sides, so such a reader has the command
         String inBuild = document.upgrade().isPresent() ? "" : " In a build, set " + Verbosity.VARIABLE + "=true.";
-        String hint = (isWorthKeeping(document) ? new KeptResults(console).keep(document) : Optional.<String>empty())
+        String hint = (keepsResult ? new KeptResults(console).keep(document) : Optional.<String>empty())
                 .map(id -> "For details, run 'postage report --details " + id + "'." + inBuild)
                 .orElse(TerminalReport.HINT);
         String whole = showsLines
@@ -161,13 +161,6 @@ public final class DocumentWriter {
         console.summary().printAllButLastLine(terminal(), annotations.plain(text));
         terminal().print(annotations.of(document));
         terminal().flush();
-    }
-
-    /** Packing thousands of tests takes long, and a job that passes with a JSON file has all the details in that. */
-    private boolean isWorthKeeping(ReportDocument document) {
-        boolean jobHasFile = files.containsKey(Format.JSON)
-                && BuildServer.variable(console.environment()).isPresent();
-        return keepsResult && !(jobHasFile && document.upgrade().isPresent() && document.exitCode() == 0);
     }
 
     /**

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.TestConsole;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.sample.Printed;
 import dev.postage.report.sample.SampleReports;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -23,8 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class KeptResultsTest {
     @TempDir
@@ -81,27 +77,6 @@ final class KeptResultsTest {
 
         assertThat(console.execute("report", "--details")).isEqualTo(2);
         assertThat(console.err()).contains("is damaged. Measure again with --verbose");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "true, r.json, true, false",
-        "false, r.json, true, true",
-        "true, , true, true",
-        "true, r.json, false, true"
-    })
-    void keepsEveryComparisonButOneThatPassesOnAServerWithAJsonFile(
-            String server, Path json, boolean passes, boolean kept) {
-        ReportDocument report = passes ? ReportDocument.of(new Report(List.of(), false)) : failure(0);
-        Map<String, String> variables =
-                Map.of("CI", server, "POSTAGE_CACHE", folder.resolve("cache").toString());
-
-        new DocumentWriter(new TestConsole(folder, variables).console(), false)
-                .keepingResult()
-                .to(DocumentWriter.Format.JSON, Optional.ofNullable(json))
-                .print(report.of(new Upgrade(List.of(), List.of())), false);
-
-        assertThat(Files.exists(folder.resolve("cache/reports"))).isEqualTo(kept);
     }
 
     private static ReportDocument failure(int number) {
