@@ -72,7 +72,7 @@ record TestComparison(
 
     /** A limit may be meant for any module, and a change that reaches no tests still gets a report. */
     CountedSuites countWorkingTree(Findings findings) throws LaunchException, IOException, InterruptedException {
-        Files.write(changedFiles(), checkout.changedFileNames(base, now));
+        Files.write(changedFiles(), changes.names());
         // the user's build runs all tests anyway, and the next change may reach any of them
         boolean countsAll = own.isPresent() && becomesBase;
         if (options.limits().isEmpty() && options.subject() != Subject.SCENARIOS_OR_TESTS && !countsAll) {
@@ -142,9 +142,9 @@ record TestComparison(
     /** The agent only counts by line in the files that it is told about. Returns whether there are more of them now. */
     private boolean addGeneratedFiles(SavedSuites before, CountedSuites suites, Findings findings)
             throws LaunchException, IOException, InterruptedException {
-        List<String> changed = checkout.changedFileNames(base, now);
-        List<EditedMethod> candidates = GeneratedFiles.candidates(
-                before.code().editsIn(suites.classes()), changed, checkout.unchangedFileNames(base, now));
+        List<String> changed = changes.names();
+        List<EditedMethod> candidates =
+                GeneratedFiles.candidates(before.code().editsIn(suites.classes()), changed, unchangedNames());
         if (candidates.isEmpty()) {
             return false;
         }
@@ -174,7 +174,7 @@ record TestComparison(
                                 marks.withThoseOf(base, before, methods.edits(), findings.notes()),
                                 hasOtherLibraries()),
                         changes,
-                        checkout.unchangedFileNames(base, now),
+                        unchangedNames(),
                         options.limits(),
                         options.strict(),
                         options.shard().isPresent(),
@@ -263,6 +263,10 @@ record TestComparison(
 
     private static Set<Path> filesOf(Map<String, List<Jar>> libraries) {
         return libraries.values().stream().flatMap(List::stream).map(Jar::file).collect(Collectors.toSet());
+    }
+
+    private Set<String> unchangedNames() throws LaunchException, InterruptedException {
+        return changes.otherNamesIn(checkout.repository().files(now.hash()));
     }
 
     private Path changedFiles() {

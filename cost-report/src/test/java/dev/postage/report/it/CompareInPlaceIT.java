@@ -117,8 +117,12 @@ final class CompareInPlaceIT {
         Path repository = folder.resolve("repository");
         shop.addToPom("<plugins>", "<defaultGoal>deploy</defaultGoal>");
 
-        CommandLineRun run = compare(2, Map.of(), "--", "-Dmaven.install.skip", "-DaltDeploymentRepository=own::default::"
-                + repository.toUri());
+        CommandLineRun run = compare(
+                2,
+                Map.of(),
+                "--",
+                "-Dmaven.install.skip",
+                "-DaltDeploymentRepository=own::default::" + repository.toUri());
 
         assertThat(run.err()).contains("does not run 'deploy:deploy'");
         assertThat(repository).doesNotExist();
@@ -127,7 +131,8 @@ final class CompareInPlaceIT {
     /** Commits two modules whose tests note each of their runs, and end with these statements. */
     private void modules(String surefire, String first, String second) throws Exception {
         shop.build(/* maven= */ true, surefire);
-        shop.addToPom("</project>", "<packaging>pom</packaging><modules><module>a</module><module>b</module></modules>");
+        shop.addToPom(
+                "</project>", "<packaging>pom</packaging><modules><module>a</module><module>b</module></modules>");
         for (String module : List.of("a", "b")) {
             shop.write(module + "/pom.xml", MODULE.formatted(module));
             shop.till(module, 100);

@@ -33,6 +33,7 @@ public final class Build {
     private final Secrets secrets;
     private final Cleanup cleanup;
     private final Steps steps;
+    private final Shortcuts shortcuts;
     private final TestJdks jdks = new TestJdks();
     private final Leftovers leftovers = new Leftovers();
     private final SupportModules supportModules = new SupportModules();
@@ -40,8 +41,6 @@ public final class Build {
     private List<Integer> shard = List.of();
     private List<String> renamed = List.of();
     private Optional<Path> folder = Optional.empty();
-    private Extent extent = new Extent(/* whole= */ false, /* plain= */ false);
-    private boolean first = true;
     private Counterparts counterparts = new Counterparts(List.of(), List.of());
     private List<Path> differences = List.of();
     private Optional<WorkingTree> tree = Optional.empty();
@@ -53,12 +52,6 @@ public final class Build {
     public interface Sources {
         void checkOut() throws LaunchException, IOException, InterruptedException;
     }
-
-    /** The shortcuts that a build has to do without, as in the settings of the {@link BuildExchange}. */
-    private record Extent(boolean whole, boolean plain) {}
-
-    /** Where the same project is built in place, and how. */
-    private record WorkingTree(Path root, InPlaceBuild build) {}
 
     /**
      * @param checkout the root of the checkout
@@ -78,6 +71,7 @@ public final class Build {
         this.prefix = prefix;
         this.checkout = checkout;
         this.exchange = new BuildExchange(scratch.resolve("exchange"));
+        this.shortcuts = new Shortcuts(checkout, scratch);
         this.arguments = new ArrayList<>(arguments);
         this.scenarios = scenarios;
         this.secrets = Secrets.inEnvironment(System.getenv(), checkout)
@@ -129,7 +123,7 @@ public final class Build {
         return arguments
                 + (scenarios ? " with scenarios" : "")
                 + (tree.isPresent() ? " in place" : "")
-                + (extent.whole() ? " whole" : "")
+                + (shortcuts.whole() ? " whole" : "")
                 + shard
                 + renamed
                 + (lacksModule ? counterparts : "")
@@ -145,60 +139,38 @@ public final class Build {
      */
     public BuildResult runFirst(TestSelection tests, String step, Sources sources)
             throws LaunchException, IOException, InterruptedException {
-        BuildResult result = run(tests, step, Optional.of(SourceLengths.in(checkout)));
-        // both sides must be packaged alike, so the first one decides
-        boolean mayNeedMore = first
-                && (!result.unreached().isEmpty()
-                        || (MavenTool.builds(folder()) && result.modules().size() > 1));
-        first = false;
-        if (mayNeedMore && broken(result) > 0) {
-            // a module may need a sibling's jar rather than its classes, or a sibling that it does not declare
-            result = retry(result, new Extent(/* whole= */ true, /* plain= */ false), tests, step, sources);
-        }
-        if (!extent.plain() && broken(result) > 0) {
-            // without the optimising compiler, javac needs more stack
-            result = retry(result, new Extent(extent.whole() || mayNeedMore, /* plain= */ true), tests, step, sources);
-        }
+        BuildResult result = shortcuts.build(
+                tests,
+                MavenTool.builds(folder()),
+                sources,
+                (chosen, lengths) -> run(chosen, step, Optional.of(lengths)));
         counterparts = differences.isEmpty() ? Counterparts.of(result) : counterparts;
         return result;
     }
 
-    /**
-     * Runs the user's own build with the same choice of tests. Later runs in the checkout resemble it.
-     *
-     * @param root the top folder of the working tree
-     */
-    Optional<InPlaceBuild.Attempt> runInPlace(InPlaceBuild own, Path root, Optional<SuiteAgent> agent)
+    /** Runs the user's own build with the same choice of tests. Later runs in the checkout resemble it. */
+    Optional<InPlaceBuild.Attempt> runInPlace(WorkingTree own, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException {
-        tree = Optional.of(new WorkingTree(root, own));
+        tree = Optional.of(own);
         request(TestSelection.ordinary(List.of(), List.of(), agent), /* compiles= */ true);
-        exchange.set(
-                "changed",
-                changed.stream().map(checkout::relativize).map(root::resolve).toList());
-        return own.run(exchange, this);
+        exchange.set("changed", changed.stream().map(own::fromCheckout).toList());
+        return own.build().run(exchange, this);
     }
 
     /** Reads a run of the user's own build, whose output Postage does not have. */
     BuildResult readInPlace(BuildTool tool, Path place, BuildExchange.Facts facts) throws IOException {
-        BuildResult result = new BuildReader(
-                        tool, tree.orElseThrow().root(), place, facts, new ExternalTool.Result(0, ""), secrets)
+        WorkingTree own = tree.orElseThrow();
+        BuildResult result = new BuildReader(tool, own.root(), place, facts, new ExternalTool.Result(0, ""), secrets)
                 .read(List.of());
-        jdks.learn(facts.moved(this::inCheckout));
+        jdks.learn(facts.moved(own::toCheckout));
         supportModules.learn(facts);
         facts.values("goal").stream().filter(not(arguments::contains)).forEach(arguments::add);
-        counterparts = Counterparts.of(result).moved(this::inCheckout);
+        counterparts = Counterparts.of(result).moved(own::toCheckout);
         return result;
     }
 
-    /** Translates the folder of a module in the working tree. The checkout may itself be in the working tree. */
-    private Path inCheckout(Path module) {
-        return tree.filter(own -> !module.startsWith(checkout))
-                .map(own -> checkout.resolve(own.root().relativize(module)).normalize())
-                .orElse(module);
-    }
-
     private List<Path> inCheckout(List<Path> modules) {
-        return modules.stream().map(this::inCheckout).toList();
+        return tree.map(own -> modules.stream().map(own::toCheckout).toList()).orElse(modules);
     }
 
     /** What the tests of all runs so far have written. */
@@ -227,38 +199,6 @@ public final class Build {
         } finally {
             mixedTimeLimit = Optional.empty();
         }
-    }
-
-    /**
-     * Keeps the greater extent, and its result, if more modules build with it. It starts from a new checkout, because a
-     * plugin that has failed may take its own leftovers for finished work.
-     */
-    private BuildResult retry(BuildResult before, Extent greater, TestSelection tests, String step, Sources sources)
-            throws LaunchException, IOException, InterruptedException {
-        Extent smaller = extent;
-        extent = greater;
-        Path attempts = Files.createTempDirectory(exchange.folder(), "attempts");
-        Files.move(checkout, attempts.resolve("first"));
-        sources.checkOut();
-        Optional<SourceLengths> lengths = Optional.of(SourceLengths.in(checkout));
-        // most such attempts fail too, and the tests of the other modules may take an hour
-        BuildResult result = run(TestSelection.NONE, step, lengths);
-        if (broken(result) < broken(before) && tests.kind() != TestSelection.Kind.NONE) {
-            result = run(tests, step, lengths);
-        }
-        if (broken(result) < broken(before)) {
-            return result;
-        }
-        Files.move(checkout, attempts.resolve("second"));
-        Files.move(attempts.resolve("first"), checkout);
-        extent = smaller;
-        return before;
-    }
-
-    private static long broken(BuildResult result) {
-        return result.failures().values().stream()
-                .filter(failure -> !failure.inTests())
-                .count();
     }
 
     /** @param sources present for the first build of a commit */
@@ -319,8 +259,8 @@ public final class Build {
         exchange.set("shard", tests.kind() == TestSelection.Kind.ORDINARY ? shard : List.of());
         exchange.set("renamed", renamed);
         exchange.set("scenarios", scenarios && (compiles || tests.modules().isEmpty()));
-        exchange.set("whole", extent.whole());
-        exchange.set("plain", extent.plain());
+        exchange.set("whole", shortcuts.whole());
+        exchange.set("plain", shortcuts.plain());
         exchange.set("mixed", mixedTimeLimit.map(Duration::toSeconds).stream().toList());
         exchange.set("checkout", List.of(checkout));
         exchange.set("locale", tree.map(own -> own.build().locale()).stream().toList());

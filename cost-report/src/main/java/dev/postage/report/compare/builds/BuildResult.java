@@ -1,6 +1,5 @@
 package dev.postage.report.compare.builds;
 
-import java.util.UUID;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

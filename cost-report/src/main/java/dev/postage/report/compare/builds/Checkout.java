@@ -70,21 +70,6 @@ public final class Checkout implements Builds {
         build.limitTo(shard, repository.renamedClasses(base.hash(), now.hash()));
     }
 
-    /** The names of the files that differ between two commits, without their folders. */
-    public List<String> changedFileNames(Commit base, Commit now) throws LaunchException, InterruptedException {
-        return repository.changedFiles(base.hash(), now.hash()).stream()
-                .map(file -> file.substring(file.lastIndexOf('/') + 1))
-                .toList();
-    }
-
-    /** The names of the files of {@code now} that no changed file has. */
-    public Set<String> unchangedFileNames(Commit base, Commit now) throws LaunchException, InterruptedException {
-        Set<String> names = new HashSet<>();
-        repository.files(now.hash()).forEach(file -> names.add(file.substring(file.lastIndexOf('/') + 1)));
-        changedFileNames(base, now).forEach(names::remove);
-        return names;
-    }
-
     /** The folders with changed code that the build of {@code now} leaves out, such as an included build's. */
     public List<String> changedElsewhere(Commit base, Commit now)
             throws LaunchException, IOException, InterruptedException {
@@ -97,7 +82,8 @@ public final class Checkout implements Builds {
         first = Optional.of(commit);
         build.hide(repository.included());
         return agent -> {
-            Optional<InPlaceBuild.Attempt> attempt = build.runInPlace(own, repository.root(), agent);
+            Optional<InPlaceBuild.Attempt> attempt =
+                    build.runInPlace(new WorkingTree(repository.root(), root, own), agent);
             attempt.ifPresent(run -> inPlace.put(commit, run.result()));
             steps.step("reading the counts of " + commit.name());
             return attempt;
