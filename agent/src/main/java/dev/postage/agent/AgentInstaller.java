@@ -214,8 +214,8 @@ final class AgentInstaller {
                 options.apart() ? Optional.of(origins) : Optional.empty(),
                 startup,
                 startupWriter);
-        // a measured JVM has to be exact, and JaCoCo would shift its hash codes
-        List<String> jacoco = options.pinned() ? List.of() : JacocoHook.arguments(VM.getRuntimeArguments());
+        // only on request, because saved baselines may include its probes
+        List<String> jacoco = options.skipsJacoco() ? JacocoHook.arguments(VM.getRuntimeArguments()) : List.of();
         ExitWriter exit = new ExitWriter(
                 instrumentation,
                 options.out(),

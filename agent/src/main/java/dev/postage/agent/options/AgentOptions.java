@@ -50,6 +50,7 @@ import java.util.regex.Pattern;
  * @param own the code in which handlers of unknown frameworks get rows; empty if there is none
  * @param snapshotSeconds how often a running service writes its counts; or one of the constants of {@code LiveSnapshots}
  * @param longTimeouts whether the timeouts of test frameworks are extended
+ * @param skipsJacoco whether the probes and the work of JaCoCo's agent are left out
  * @param fixedSeeds whether the random numbers of each test depend only on its name
  * @param skipsFailures whether a test's run has no cost if it ends with an exception
  * @param methods the names of the changed source files, if the project's methods are totalled with their callees
@@ -90,6 +91,7 @@ public record AgentOptions(
         Optional<OwnCode> own,
         long snapshotSeconds,
         boolean longTimeouts,
+        boolean skipsJacoco,
         boolean fixedSeeds,
         boolean skipsFailures,
         Optional<Set<String>> methods,

@@ -23,7 +23,10 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, scaffolding, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, contacts and hold";
+            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, "
+                    + "follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
+                    + "scaffolding, jacoco, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
+                    + "contacts and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -56,6 +59,7 @@ final class OptionParser {
     private boolean methodsGiven;
     private boolean byLine;
     private boolean longTimeouts;
+    private boolean skipsJacoco;
     private boolean fixedSeeds;
     private boolean skipsFailures;
     private String requests = "";
@@ -123,6 +127,7 @@ final class OptionParser {
             case "scaffolding" -> scaffolding.add(value);
             case "warmup" -> warmUp = OptionValues.number(key, value);
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
+            case "jacoco" -> skipsJacoco = OptionValues.choice(key, value, "skip", "count");
             case "seeds" -> fixedSeeds = OptionValues.choice(key, value, "fixed", "usual");
             case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
@@ -201,6 +206,7 @@ final class OptionParser {
                 // another thread would take hash codes out of the fixed sequence
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
                 longTimeouts,
+                skipsJacoco,
                 fixedSeeds,
                 skipsFailures,
                 !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods,

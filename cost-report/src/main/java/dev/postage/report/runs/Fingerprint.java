@@ -2,7 +2,6 @@ package dev.postage.report.runs;
 
 import dev.postage.agent.counts.ServiceCounts;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The conditions that the numbers depend on, as named entries: the JDK, its flags, the agent and the program.
@@ -149,21 +147,11 @@ public record Fingerprint(SortedMap<String, String> entries) {
         for (String name : names) {
             Optional<String> before = Optional.ofNullable(entries.get(name));
             Optional<String> now = Optional.ofNullable(later.entries.get(name));
-            if (!before.equals(now) && !(name.equals(OTHER_AGENTS) && onlyLosesJacocoIn(later))) {
+            if (!before.equals(now)) {
                 differences.add(new Difference(name, before, now));
             }
         }
         return List.copyOf(differences);
-    }
-
-    /** Earlier releases counted and named JaCoCo in a test JVM. Their baselines stay comparable, but are too high. */
-    private boolean onlyLosesJacocoIn(Fingerprint later) {
-        return "nothing".equals(later.entries.get("pinned"))
-                && entries.containsKey(OTHER_AGENTS)
-                && Arrays.stream(entries.get(OTHER_AGENTS).split(", ", -1))
-                        .filter(agent -> !agent.contains("jacoco"))
-                        .collect(Collectors.joining(", "))
-                        .equals(later.entries.get(OTHER_AGENTS));
     }
 
     /**

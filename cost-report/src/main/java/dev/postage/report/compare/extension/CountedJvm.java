@@ -28,6 +28,7 @@ final class CountedJvm {
     private static final int OLDEST_JAVA = 17;
     private static final String MAVENS_JAVA =
             Paths.get(System.getProperty("java.home"), "bin", "java").toString();
+    private static final Pattern OTHER_AGENT = Pattern.compile("-javaagent:(?!\\S*jacoco)");
     private static final Pattern VERSION = Pattern.compile("version \"(?:1\\.)?(\\d+)");
 
     /** The counts are written at exit, and Surefire kills a JVM that takes 30 seconds to end. */
@@ -73,7 +74,21 @@ final class CountedJvm {
                         .get(0)
                         .replace("{counts}", counts.toString().replace(",", ",,"))
                 + scaffolding(project);
-        parameters.set("argLine", String.join(" ", defaults) + " " + parameters.get("argLine") + " \"" + agent + '"');
+        // before JaCoCo, the agent takes less time. Behind any other, it counts what that adds
+        boolean first =
+                Exchange.isSet("in-place") && !OTHER_AGENT.matcher(options()).find();
+        String own = parameters.get("argLine");
+        defaults.addAll(first ? Arrays.asList('"' + agent + '"', own) : Arrays.asList(own, '"' + agent + '"'));
+        parameters.set("argLine", String.join(" ", defaults));
+    }
+
+    /** The project's options, followed by the properties that Surefire is going to insert into them. */
+    String options() throws ReflectiveOperationException {
+        String own = parameters.get("argLine");
+        return module.getProperties().stringPropertyNames().stream()
+                .filter(name -> own.contains("@{" + name + "}"))
+                .map(module.getProperties()::getProperty)
+                .collect(Collectors.joining(" ", own + " ", ""));
     }
 
     /** The agent's options for the siblings that only tests use. A module without main code exists to test them. */

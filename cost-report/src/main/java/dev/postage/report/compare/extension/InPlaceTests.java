@@ -72,9 +72,7 @@ final class InPlaceTests {
         if (renamed || parameters.get("disableXmlReport").equals("true")) {
             return Optional.of("the XML reports lack the names of the test methods");
         }
-        Stream<String> agents =
-                Stream.of(parameters.get("argLine"), module.getProperties().getProperty("argLine", ""));
-        Optional<String> tool = Stream.concat(module.getArtifactMap().keySet().stream(), agents)
+        Optional<String> tool = Stream.concat(module.getArtifactMap().keySet().stream(), Stream.of(jvm.options()))
                 .map(InPlaceTests::disturbingTool)
                 .filter(found -> !found.isEmpty())
                 .findFirst();
@@ -86,7 +84,7 @@ final class InPlaceTests {
         if (libraryOrOptions.startsWith("com.code-intelligence:jazzer")) {
             return "Jazzer";
         }
-        if (libraryOrOptions.matches("(?s).*-javaagent:.*kover-jvm-agent.*")) {
+        if (libraryOrOptions.matches("(?s).*-javaagent:.*(kover-jvm|intellij-coverage)-agent.*")) {
             return "Kover";
         }
         return libraryOrOptions.matches("(?s)dev\\.postage:postage-junit|.*-javaagent:[^=]*postage[^=/\\\\]*\\.jar.*")
