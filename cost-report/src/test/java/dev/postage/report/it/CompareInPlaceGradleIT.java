@@ -1,0 +1,142 @@
+package dev.postage.report.it;
+
+import static dev.postage.report.it.ShopProject.FEW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code compare --in-place} on the {@link GradleShop}, in a process of its own, whose console the build takes. */
+@Tag("ci")
+final class CompareInPlaceGradleIT {
+    private static final String COVERAGE = "app/build/reports/jacoco/test/jacocoTestReport.csv";
+
+    private ShopProject shop;
+    private Path tree;
+
+    @BeforeEach
+    void writeProject(@TempDir Path folder) throws IOException {
+        shop = GradleShop.in(folder);
+        tree = folder.resolve("shop");
+        shop.write("settings.gradle", "include 'core', 'app'");
+        shop.write(".gitignore", "build\n.gradle\n/out\n/err\n/temporary\n/summary.md\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gradle", "\"$OLDEST_GRADLE_HOME/bin/gradle\""})
+    void countsUpToDateAndCachedTestsInOneRunThatLeavesTheUsualOutputs(String gradle) throws Exception {
+        Path runs = shop.folder().resolve("runs");
+        shop.write("gradlew", "exec " + gradle + " \"$@\"");
+        shop.write("settings.gradle", """
+                include 'core', 'app'
+                buildCache { local { directory = '%s' } }
+                """.formatted(shop.folder().resolve("build-cache")));
+        shop.write("app/build.gradle", """
+                apply plugin: 'jacoco'
+                jacoco.toolVersion = '0.8.14'
+                jacocoTestReport.reports.csv.required = true
+                test.finalizedBy jacocoTestReport
+                """);
+        shop.sh("echo org.gradle.warning.mode=fail >> gradle.properties");
+        shop.test("core", "test", "TillTest", "Till.add();");
+        // only the working tree has the file err, and only once Postage runs
+        shop.test("app", "test", "LogTest", """
+                java.io.Writer log = new java.io.FileWriter("%s", true);
+                log.append(new java.io.File("../err").exists() ? "x" : "");
+                log.close();""".formatted(runs));
+        shop.commit();
+        shop.till("core", FEW - 1);
+        shop.sh("sh gradlew --no-daemon --build-cache build >out 2>&1");
+        String coverage = Files.readString(tree.resolve(COVERAGE));
+        shop.sh("rm -r app/build");
+
+        String out = compare(0, "build", "--build-cache").out();
+
+        assertThat(out)
+                .contains(
+                        ":app:compileJava FROM-CACHE",
+                        ":core:compileTestJava UP-TO-DATE",
+                        "BUILD SUCCESSFUL",
+                        "3 tests: 3 pass")
+                .doesNotContain(":postage", "counted in a copy");
+        assertThat(runs).hasContent("x");
+        assertThat(tree.resolve(COVERAGE)).hasContent(coverage);
+        assertThat(tree.resolve("app/build/libs/app.jar")).exists();
+        assertThat(tree.resolve("app/build/reports/tests/test/index.html")).exists();
+        shop.sh("test \"$(git status --porcelain)\" = ' M core/src/main/java/core/Till.java'");
+    }
+
+    @Test
+    void aBuildThatFailsAtTheBaseTooStaysRed() throws Exception {
+        shop.test("app", "test", "TillTest", "throw new Error(\"out of change\");");
+        shop.commit();
+        shop.till("app", FEW - 1);
+
+        assertThat(compare(1, "build").err()).contains("BUILD FAILED", "your build failed", "out of change");
+    }
+
+    @Test
+    void aTestThatFailsOnlyWithTheAgentLeavesAPassingBuild() throws Exception {
+        shop.test("app", "test", "HurryTest", "org.junit.Assert.assertFalse(COUNTED);");
+        shop.write("app/build.gradle", "jar.mustRunAfter test");
+        shop.commit();
+        shop.till("app", FEW - 1);
+
+        assertThat(compare(0, "build").out()).containsSubsequence("adds FAILED", "BUILD SUCCESSFUL", "NOT CHECKED");
+        assertThat(tree.resolve("app/build/libs/app.jar")).exists();
+        assertThat(tree.resolve("app/build/test-results/test/TEST-app.HurryTest.xml"))
+                .content()
+                .contains("failures=\"0\"");
+    }
+
+    @Test
+    void refusesToPublishThroughADependencyBeforeAnyTaskRuns() throws Exception {
+        AtomicInteger requests = new AtomicInteger();
+        HttpServer repository = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        repository.createContext("/", request -> {
+            requests.incrementAndGet();
+            request.close();
+        });
+        // with this name, only the task's type and address give it away
+        shop.write("app/build.gradle", """
+                apply plugin: 'maven-publish'
+                publishing {
+                    publications { app(MavenPublication) { from components.java } }
+                    repositories { maven { name = 'test'; url = 'http://127.0.0.1:%d'; allowInsecureProtocol = true } }
+                }
+                build.dependsOn 'publishAppPublicationToTestRepository'
+                """.formatted(repository.getAddress().getPort()));
+        shop.commit();
+
+        repository.start();
+        try {
+            assertThat(compare(2, "build").err()).contains("does not run ':app:publishAppPublicationToTestRepository'");
+        } finally {
+            repository.stop(0);
+        }
+        assertThat(requests).hasValue(0);
+        assertThat(tree.resolve("app/build/classes")).doesNotExist();
+    }
+
+    private CommandLineRun compare(int exitCode, String... build) throws Exception {
+        String[] arguments = Stream.concat(Stream.of("compare", "main", "--in-place", "--"), Stream.of(build))
+                .toArray(String[]::new);
+        // a copy inside the working tree would have too long a path to be compared with it
+        List<String> options = List.of("-Djava.io.tmpdir=" + shop.folder());
+        return CommandLineProcess.start(tree, options, Map.of("POSTAGE_CACHE", shop.warmCache()), arguments)
+                .ends(exitCode);
+    }
+}
