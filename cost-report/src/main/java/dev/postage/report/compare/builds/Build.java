@@ -263,6 +263,10 @@ public final class Build {
         exchange.set("plain", shortcuts.plain());
         exchange.set("mixed", mixedTimeLimit.map(Duration::toSeconds).stream().toList());
         exchange.set("checkout", List.of(checkout));
+        // the copy carries on after failures, and builds the base, so it may get further than the user's build
+        exchange.set(
+                "refused",
+                tree.map(any -> OutsideEffects.STEP.pattern()).stream().toList());
         exchange.set("locale", tree.map(own -> own.build().locale()).stream().toList());
         if (tests.agent().isPresent()) {
             tests.agent().get().writeTo(exchange);

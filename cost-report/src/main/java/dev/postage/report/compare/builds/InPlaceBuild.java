@@ -113,7 +113,6 @@ public final class InPlaceBuild {
             throws LaunchException, IOException, InterruptedException {
         exchange.set("in-place", true);
         exchange.set("counted", counted);
-        exchange.set("refused", List.of(OutsideEffects.STEP.pattern()));
         exchange.set("default-options", SuiteAgent.JIT_OPTIONS);
         exitCode = OptionalInt.empty();
         suspect = false;

@@ -39,11 +39,11 @@ final class InPlaceListener {
     }
 
     /** Around the integration tests, such a goal only fills a local server. */
-    private static void refuseOutsideEffects(MojoExecutionEvent event, Parameters parameters)
+    static void refuseOutsideEffects(MojoExecutionEvent event, Parameters parameters)
             throws ReflectiveOperationException, MojoExecutionException {
         MojoExecution execution = event.getExecution();
         String goal = execution.getArtifactId().replaceAll("^maven-|(-maven)?-plugin$", "") + ":" + execution.getGoal();
-        if (goal.matches(Exchange.setting("refused").get(0))
+        if (Exchange.setting("refused").stream().anyMatch(goal::matches)
                 && !parameters.get("skip").equals("true")
                 && !String.valueOf(execution.getLifecyclePhase()).endsWith("integration-test")) {
             Exchange.report(event.getProject(), "refused", goal);

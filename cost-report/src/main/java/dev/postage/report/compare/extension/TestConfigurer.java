@@ -26,6 +26,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         Parameters parameters = new Parameters(event.getMojo());
         Exchange.report(module, "running", execution.getArtifactId() + ":" + execution.getGoal());
         try {
+            InPlaceListener.refuseOutsideEffects(event, parameters);
             new ModuleReporter(module).reportExecution(execution, parameters);
             if (runsTests(execution)) {
                 reportClassPath(module);
