@@ -20,6 +20,9 @@ final class InPlaceListener {
             if (TestConfigurer.runsTests(event.getExecution())) {
                 TestConfigurer.reportClassPath(event.getProject());
                 new InPlaceTests(event, parameters).begin(event);
+            } else if (event.getExecution().getArtifactId().equals("maven-jar-plugin") && Exchange.isSet("counted")) {
+                // a plugin that edits the jar, such as Shade, must not get the one that it edited in the first run
+                parameters.set("forceCreation", true);
             }
         } catch (ReflectiveOperationException
                 | IOException
