@@ -62,7 +62,7 @@ record BuildReader(
                         .map(fact -> name(fact.module()))
                         .sorted()
                         .toList(),
-                tool.outcomes(facts, module -> !failures.containsKey(name(module))).stream()
+                tool.outcomes(facts, module -> hasResults(failures.get(name(module)))).stream()
                         .map(this::withoutSecrets)
                         .toList(),
                 counts,
@@ -78,6 +78,11 @@ record BuildReader(
                         facts.values("other-tests"),
                         rewritten),
                 new BuildLog(output.text(), secrets));
+    }
+
+    /** In place, a later step such as a coverage rule may have failed only because a test has failed with the agent. */
+    private boolean hasResults(Failure failure) {
+        return failure == null || (facts.has("counting") && !failure.inTests());
     }
 
     private String name(Path module) {

@@ -83,7 +83,7 @@ interface BuildTool {
     /**
      * The results of the tests in the run that has just ended.
      *
-     * @param finished whether the module in a folder was built and tested to the end
+     * @param finished whether the tests of the module in a folder have run to their end
      * @throws IOException if a result of such a module cannot be read
      */
     List<Outcome> outcomes(Facts facts, Predicate<Path> finished) throws IOException;
