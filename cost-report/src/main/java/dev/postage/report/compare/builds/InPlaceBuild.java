@@ -144,7 +144,12 @@ public final class InPlaceBuild {
         if (!suspect) {
             exitCode = OptionalInt.of(latestCode);
         }
-        failure = failed.stream().map(InPlaceBuild::described).findFirst().or(result::breakdown);
+        // a module that was only skipped has no reason, and a failed test may have been ignored
+        boolean brokeDown =
+                facts.has("crashed") || !facts.values("broken").stream().allMatch(String::isEmpty);
+        failure = brokeDown
+                ? result.breakdown()
+                : failed.stream().map(InPlaceBuild::described).findFirst();
         Optional<String> uncounted = crashed
                 ? Optional.of("a test JVM broke down with the agent")
                 : facts.values("uncounted").stream().findFirst();
