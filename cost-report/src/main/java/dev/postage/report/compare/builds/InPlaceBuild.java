@@ -120,7 +120,7 @@ public final class InPlaceBuild {
                 counted.isEmpty()
                         ? "running your build"
                         : "running your build again, because tests may have failed only with the agent",
-                tool.withPostage(arguments, exchange),
+                tool.withPostage(MavenTool.withExtensionsOf(environment, arguments), exchange),
                 Map.of(BuildExchange.VARIABLE, exchange.folder().toString()));
         Facts facts = exchange.facts();
         if (facts.has("refused")) {

@@ -47,6 +47,7 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
             "TestNarrower");
 
     private static final String EXTENSIONS = "-Dmaven.ext.class.path=";
+    private static final Pattern EXTENSIONS_OPTION = Pattern.compile(Pattern.quote(EXTENSIONS) + "(\"[^\"]+\"|\\S+)");
     private static final Pattern CRASH =
             Pattern.compile("forked VM terminated|error in the forked process|timeout (or other error )?in the fork");
     private static final int ERROR_LINES = 3;
@@ -108,7 +109,17 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
         return mavenFor(folder).command();
     }
 
-    /** The user may name an extension of their own, as Jenkins does. */
+    /** Adds the extensions that the environment names, as Jenkins does, because Postage's would replace them. */
+    static List<String> withExtensionsOf(Map<String, String> environment, List<String> arguments) {
+        Stream<String> extensions = Stream.of("JAVA_TOOL_OPTIONS", "MAVEN_OPTS", "MAVEN_ARGS")
+                .flatMap(name -> EXTENSIONS_OPTION
+                        .matcher(environment.getOrDefault(name, ""))
+                        .results())
+                .map(option -> option.group().replace("\"", ""));
+        return Stream.concat(extensions, arguments.stream()).toList();
+    }
+
+    /** The user may name an extension of their own. */
     @Override
     public List<String> withPostage(List<String> arguments, BuildExchange exchange) throws IOException {
         exchange.set("crash", List.of(CRASH.pattern()));

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.compare.libraries.Maven;
 import dev.postage.report.launch.Cleanup;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +32,20 @@ final class MavenToolTest {
                         .formatted(model, packaging, list));
 
         assertThat(MavenTool.mayHaveModule(root, root.resolve("app"))).isEqualTo(expected);
+    }
+
+    @Test
+    void keepsTheExtensionThatTheEnvironmentNames(@TempDir Path root) throws Exception {
+        Map<String, String> jenkins = Map.of("JAVA_TOOL_OPTIONS", "-Dmaven.ext.class.path=\"my job/spy.jar\" -Dx=y");
+        BuildExchange exchange = new BuildExchange(root);
+        exchange.reset();
+        try (Cleanup cleanup = new Cleanup()) {
+            assertThat(new MavenTool(root, root, cleanup)
+                            .withPostage(MavenTool.withExtensionsOf(jenkins, List.of("verify")), exchange))
+                    .last()
+                    .isEqualTo("-Dmaven.ext.class.path=" + root.resolve("extension") + File.pathSeparator
+                            + "my job/spy.jar");
+        }
     }
 
     @Test
