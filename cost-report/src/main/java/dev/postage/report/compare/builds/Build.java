@@ -207,12 +207,15 @@ public final class Build {
         request(tests, sources.isPresent());
         boolean mayLackModule =
                 !differences.isEmpty() && !counterparts.selected().isEmpty();
-        lacksModule |= mayLackModule && !isIn(folder());
+        Optional<BuildTool> named = namedTool();
+        lacksModule |= mayLackModule && !isIn(folder()) && named.isEmpty();
         List<String> own = new ArrayList<>(arguments);
         Path place =
                 mayLackModule && lacksModule ? counterparts.request(exchange, own, folder(), differences) : folder();
         // like the user's own build, one that starts in a module takes its siblings from a repository
-        BuildTool tool = BuildTool.in(place, tree.isPresent() && isIn(place) ? place : checkout, cleanup);
+        BuildTool tool = named.isPresent() && !lacksModule
+                ? named.get()
+                : BuildTool.in(place, tree.isPresent() && isIn(place) ? place : checkout, cleanup);
         List<String> words = new ArrayList<>(List.of("-Dpostage.cost=" + tests.costMode()));
         if (tests.kind() != TestSelection.Kind.COST) {
             words.add("-Dpostage.skip");
@@ -278,8 +281,13 @@ public final class Build {
     /** The user's folder, or the nearest above it that has a build file. The first side decides, because it names the modules. */
     private Path folder() throws LaunchException {
         if (folder.isEmpty()) {
-            folder = Optional.of(BuildTool.nearestBuild(checkout.resolve(prefix), checkout));
+            Path own = checkout.resolve(prefix);
+            folder = Optional.of(namedTool().isPresent() ? own : BuildTool.nearestBuild(own, checkout));
         }
         return folder.get();
+    }
+
+    private Optional<BuildTool> namedTool() {
+        return tree.flatMap(any -> MavenTool.named(checkout.resolve(prefix), arguments, cleanup));
     }
 }

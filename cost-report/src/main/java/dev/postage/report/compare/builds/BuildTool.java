@@ -44,7 +44,7 @@ interface BuildTool {
     }
 
     private static Stream<Path> upwards(Path folder, Path checkout) {
-        return Stream.iterate(folder, place -> place.startsWith(checkout), Path::getParent);
+        return Stream.iterate(folder, place -> place != null && place.startsWith(checkout), Path::getParent);
     }
 
     /**

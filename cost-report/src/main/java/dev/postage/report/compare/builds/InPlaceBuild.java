@@ -65,8 +65,10 @@ public final class InPlaceBuild {
             throws LaunchException, IOException {
         OutsideEffects.refuseIn(arguments);
         this.directory = directory.toRealPath();
-        this.root = BuildTool.nearestBuild(this.directory, this.directory.getRoot());
-        this.tool = BuildTool.in(root, root, cleanup);
+        Optional<BuildTool> named = MavenTool.named(this.directory, arguments, cleanup);
+        this.root =
+                named.isPresent() ? this.directory : BuildTool.nearestBuild(this.directory, this.directory.getRoot());
+        this.tool = named.isPresent() ? named.get() : BuildTool.in(root, root, cleanup);
         this.arguments = arguments.isEmpty() ? List.of("test") : List.copyOf(arguments);
         this.environment = Map.copyOf(environment);
         this.steps = steps;
