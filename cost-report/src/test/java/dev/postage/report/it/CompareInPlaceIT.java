@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -126,6 +128,91 @@ final class CompareInPlaceIT {
 
         assertThat(run.err()).contains("does not run 'deploy:deploy'");
         assertThat(repository).doesNotExist();
+    }
+
+    @Test
+    void theCopyDoesNotGoOnToAnUploadThatARedBuildNeverReaches() throws Exception {
+        modules("", "org.junit.Assert.fail();", "");
+        Path repository = folder.resolve("repository");
+        plugin("a", "deploy", "3.1.2", "deploy-file", """
+                <file>pom.xml</file><pomFile>pom.xml</pomFile><packaging>xml</packaging><url>%s</url>
+                """.formatted(repository.toUri()));
+
+        compare(1, Map.of(), "--", "package");
+
+        assertThat(repository).doesNotExist();
+    }
+
+    @Test
+    void aSecondRunDoesNotEditTheJarOfTheFirstAgain() throws Exception {
+        modules("", "", "org.junit.Assert.assertFalse(COUNTED);");
+        plugin("a", "shade", "3.6.0", "shade", """
+                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <relocations><relocation>
+                  <pattern>a.</pattern><shadedPattern>a.own.</shadedPattern>
+                </relocation></relocations>
+                """);
+
+        compare(0, Map.of(), "--", "package");
+
+        try (ZipFile jar = new ZipFile(folder.resolve("shop/a/target/a-1.jar").toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName)).contains("a/own/Till.class");
+        }
+    }
+
+    @Test
+    void aRuleThatFailsOnlyAfterTheAgentHasCutATestShortLeavesAPassingBuild() throws Exception {
+        modules(
+                "<testFailureIgnore>true</testFailureIgnore>",
+                "org.junit.Assert.assertFalse(COUNTED); new java.io.File(\"target/covered\").mkdir();",
+                "");
+        plugin("a", "enforcer", "3.6.2", "enforce", """
+                <rules><requireFilesExist>
+                  <files><file>${project.build.directory}/covered</file></files>
+                </requireFilesExist></rules>
+                """);
+
+        assertThat(compare(0, Map.of(), "--", "package").out()).contains("Failed with the agent but passed without it");
+    }
+
+    @Test
+    void aFailureInAModuleThatIsNotCountedIsNotBlamedOnASkippedOne() throws Exception {
+        modules("", "org.junit.Assert.fail();", "");
+        shop.till("b", 99);
+        shop.commitOnBranch("Remove an item");
+
+        assertThat(compare(1, PULL_REQUEST).err()).contains("your build failed with exit code 1.");
+        assertThat(takeRuns()).containsExactly("a in place");
+    }
+
+    @Test
+    void theArgumentsMayNameAPomBelowAFolderWithoutOne() throws Exception {
+        modules("", "", "");
+        shop.sh("mkdir backend && git mv pom.xml a b .mvn backend");
+        shop.commit();
+        shop.till("b", 99);
+        shop.sh("cp -R b backend && rm -r b");
+        shop.commitOnBranch("Remove an item");
+
+        assertThat(compare(1, Map.of()).err()).contains("there is no pom.xml");
+        assertThat(compare(0, PULL_REQUEST, "--", "-f", "backend/pom.xml", "test")
+                        .out())
+                .contains("1 checked");
+        assertThat(takeRuns()).startsWith("a in place", "b counted in place", "b counted");
+    }
+
+    /** Commits a module whose packaging ends with a goal of one of Maven's own plugins. */
+    private void plugin(String module, String name, String version, String goal, String settings) throws Exception {
+        String build = """
+                <build><plugins><plugin>
+                  <artifactId>maven-%s-plugin</artifactId><version>%s</version>
+                  <executions><execution>
+                    <phase>package</phase><goals><goal>%s</goal></goals><configuration>%s</configuration>
+                  </execution></executions>
+                </plugin></plugins></build></project>
+                """.formatted(name, version, goal, settings);
+        shop.write(module + "/pom.xml", MODULE.formatted(module).replace("</project>", build));
+        shop.commit();
     }
 
     /** Commits two modules whose tests note each of their runs, and end with these statements. */
