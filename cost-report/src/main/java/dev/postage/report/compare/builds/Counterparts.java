@@ -72,7 +72,7 @@ record Counterparts(List<Path> selected, List<Path> compiled) {
     }
 
     /** Removes each use of an option, and returns its values. */
-    private static List<String> remove(Pattern option, List<String> arguments) {
+    static List<String> remove(Pattern option, List<String> arguments) {
         List<String> values = new ArrayList<>();
         for (int i = arguments.size() - 1; i >= 0; i--) {
             if (option.matcher(arguments.get(i)).matches()) {

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.builds.BuildResult.Status;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,9 +40,12 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
         List<String> command = new ArrayList<>(command());
         // properties suit every Gradle version, and don't clash with the user's options
         command.addAll(List.of("--continue", "-Dorg.gradle.console=plain", "-Dorg.gradle.warning.mode=none"));
+        List<String> own = new ArrayList<>(arguments);
+        // the script's own warnings must not fail the build
+        Counterparts.remove(Pattern.compile("--warning-mode(=.*)?"), own);
         // Gradle refuses an option such as --tests unless a task comes first
         command.addAll(withPostage(
-                Stream.concat(Stream.of("postageDescribe"), arguments.stream()).toList(), exchange));
+                Stream.concat(Stream.of("postageDescribe"), own.stream()).toList(), exchange));
         return new ExternalTool(
                         folder,
                         BuildTool.variables(exchange, OPTIONS),

@@ -9,8 +9,11 @@ import java.util.regex.Pattern;
  * with the same arguments, so it must have none of them.
  */
 public final class OutsideEffects {
-    /** Matches a Maven phase, a goal with or without its plugin, or a Gradle task with or without its project. */
-    static final Pattern STEP = Pattern.compile("(?!.*To\\w*(Local|Test))(.*:)?("
+    /**
+     * Matches a Maven phase, a goal with or without its plugin, or a Gradle task with or without its project. The init
+     * script judges the tasks for one repository by its address.
+     */
+    static final Pattern STEP = Pattern.compile("(?!.*(To\\w*(Local|Test)|PublicationTo\\w+Repository|Jar$))(.*:)?("
             + "(deploy|publish|upload|push)([A-Z-][\\w-]*)?|[\\w-]+(Deploy|Publish|Upload|Push|-deploy|-publish|-push)"
             + "|release|closeAndRelease\\w*|jreleaser\\w*Release|jib|sonar|sonarqube|coveralls(Jacoco)?"
             + "|release:(prepare|perform)|jreleaser:(full-)?release|jib:build|coveralls:report)");

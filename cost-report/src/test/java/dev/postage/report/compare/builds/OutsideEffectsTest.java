@@ -40,7 +40,7 @@ final class OutsideEffectsTest {
                 "verify -pl deploy -Dgoal=deploy",
                 "build -x publish",
                 "publishToMavenLocal",
-                "publishLibPublicationToTestRepository",
+                "publishLibPublicationToBuildRepository publishPluginJar",
                 "assembleRelease testReleaseUnitTest",
                 ":push:test",
                 "jib:dockerBuild"
