@@ -70,7 +70,7 @@ final class CompareInPlaceGradleIT {
                         ":app:compileJava FROM-CACHE",
                         ":core:compileTestJava UP-TO-DATE",
                         "BUILD SUCCESSFUL",
-                        "3 tests: 3 pass")
+                        "3 tests in 2 suites: 3 pass")
                 .doesNotContain(":postage", "counted in a copy");
         assertThat(runs).hasContent("x");
         assertThat(tree.resolve(COVERAGE)).hasContent(coverage);

@@ -288,6 +288,6 @@ public final class Build {
     }
 
     private Optional<BuildTool> namedTool() {
-        return tree.flatMap(any -> MavenTool.named(checkout.resolve(prefix), arguments, cleanup));
+        return tree.flatMap(any -> BuildTool.named(checkout.resolve(prefix), arguments, cleanup));
     }
 }

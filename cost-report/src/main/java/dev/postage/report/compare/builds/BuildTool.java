@@ -28,6 +28,17 @@ interface BuildTool {
         return new GradleTool(start.equals(folder) ? start : root.orElse(start), cleanup);
     }
 
+    /** The tool in a folder that has no build file of it, if the arguments name a build elsewhere. */
+    static Optional<BuildTool> named(Path folder, List<String> arguments, Cleanup cleanup) {
+        Predicate<String> given = option -> arguments.stream().anyMatch(word -> word.matches(option + "(=.*)?"));
+        if (!MavenTool.builds(folder) && given.test("(-f|--file)")) {
+            return Optional.of(new MavenTool(folder, folder, cleanup));
+        }
+        return !Build.isIn(folder) && given.test("(-p|--project-dir)")
+                ? Optional.of(new GradleTool(folder, cleanup))
+                : Optional.empty();
+    }
+
     /**
      * The folder, or the nearest above it that has a build file.
      *

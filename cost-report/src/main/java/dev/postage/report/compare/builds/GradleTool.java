@@ -1,6 +1,5 @@
 package dev.postage.report.compare.builds;
 
-
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.builds.BuildResult.Status;

@@ -65,7 +65,7 @@ public final class InPlaceBuild {
             throws LaunchException, IOException {
         OutsideEffects.refuseIn(arguments);
         this.directory = directory.toRealPath();
-        Optional<BuildTool> named = MavenTool.named(this.directory, arguments, cleanup);
+        Optional<BuildTool> named = BuildTool.named(this.directory, arguments, cleanup);
         this.root =
                 named.isPresent() ? this.directory : BuildTool.nearestBuild(this.directory, this.directory.getRoot());
         this.tool = named.isPresent() ? named.get() : BuildTool.in(root, root, cleanup);

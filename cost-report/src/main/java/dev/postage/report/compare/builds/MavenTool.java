@@ -60,13 +60,6 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
         return new MavenTool(folder, root, cleanup);
     }
 
-    /** Maven in a folder that has no POM, if the arguments name one elsewhere. */
-    static Optional<BuildTool> named(Path folder, List<String> arguments, Cleanup cleanup) {
-        return !builds(folder) && arguments.stream().anyMatch(word -> word.matches("(-f|--file)(=.*)?"))
-                ? Optional.of(new MavenTool(folder, folder, cleanup))
-                : Optional.empty();
-    }
-
     /** Some Gradle projects keep a POM that only lists their dependencies, for tools that scan them. */
     static boolean builds(Path folder) {
         Path pom = folder.resolve("pom.xml");
