@@ -1,7 +1,6 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.sides.Findings;
-import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.tests.RandomData;
 import dev.postage.report.cost.suite.RowKind;
@@ -12,7 +11,6 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitException;
-import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.OtherWork;
 import dev.postage.report.verdict.cause.Rerun;
 import dev.postage.report.verdict.change.OwnGrowth;
@@ -78,19 +76,8 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
         SuiteChanges changes = module.changes();
         return rows.stream().anyMatch(module.verdict().suspects()::contains)
                 || rows.stream()
-                        .anyMatch(row -> mayHideGrowth(
-                                row,
-                                changes.reaching(OwnGrowth.of(row)),
-                                module.judge().commit()));
-    }
-
-    /** Luck can hide growth, but hardly cancels it to the last per cent. Two further builds would only confirm that. */
-    private static boolean mayHideGrowth(JudgedTest row, Set<CodeChange> reaching, BaseCommit base) {
-        Set<String> edited =
-                base.edits().keySet().stream().map(MethodKey::className).collect(Collectors.toSet());
-        return reaching.stream()
-                .filter(change -> !change.ofTests())
-                .anyMatch(change -> !edited.contains(change.key().className()) || !base.editsCostTheSameIn(row.cost()));
+                        .flatMap(row -> changes.reaching(OwnGrowth.of(row)).stream())
+                        .anyMatch(change -> !change.ofTests());
     }
 
     /** A test that fails only with the fixed seeds must not look deleted. */

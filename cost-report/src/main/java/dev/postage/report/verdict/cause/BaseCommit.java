@@ -80,17 +80,6 @@ public record BaseCommit(
         return costsIn(row).map(Map::keySet).orElse(Set.of());
     }
 
-    /** Whether a row ran edited methods, and each took within 1 % of the instructions that it took at that commit. */
-    public boolean editsCostTheSameIn(TestCost row) {
-        Map<MethodKey, MethodCost> now = row.costsOf(edits::containsKey);
-        Map<MethodKey, Counts> before = costsIn(row).orElse(Map.of());
-        return !now.isEmpty()
-                && now.keySet().stream().allMatch(method -> {
-                    long then = before.getOrDefault(method, Counts.ZERO).instructions();
-                    return 100 * Math.abs(now.get(method).basis().instructions() - then) <= then;
-                });
-    }
-
     Optional<Map<MethodKey, Counts>> costsIn(TestCost row) {
         return Optional.ofNullable(rows.get(nameOf(row)))
                 .map(costs -> costs.apply(row.allRuns().runs()));
