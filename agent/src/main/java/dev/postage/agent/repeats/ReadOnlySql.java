@@ -1,5 +1,6 @@
 package dev.postage.agent.repeats;
 
+import dev.postage.agent.counts.SqlKind;
 import java.util.Locale;
 
 /**
@@ -23,11 +24,13 @@ final class ReadOnlySql {
 
     static boolean matches(String sql) {
         String text = sql.trim().toLowerCase(Locale.ROOT);
-        text = text.startsWith("/*") ? text.substring(text.indexOf("*/") + 2).trim() : text;
-        boolean safe = (text.startsWith("select") || text.startsWith("with")) && text.contains("from");
+        text = text.startsWith("/*")
+                ? text.substring(SqlKind.endOfToken(text, 0)).trim()
+                : text;
+        boolean safe = SqlKind.of(text) == SqlKind.QUERY && text.contains("from");
         boolean mayBeFunction = false;
         for (int start = 0, end; safe && start < text.length(); start = end) {
-            end = endOfToken(text, start);
+            end = SqlKind.endOfToken(text, start);
             String token = text.substring(start, end);
             if (!token.isBlank()) {
                 safe = !(token.equals("(") && mayBeFunction)
@@ -40,18 +43,5 @@ final class ReadOnlySql {
             }
         }
         return safe;
-    }
-
-    /** A token is a word, or any other character. */
-    private static int endOfToken(String text, int start) {
-        int end = start;
-        while (end < text.length() && isWordPart(text.charAt(end))) {
-            end++;
-        }
-        return Math.max(end, start + 1);
-    }
-
-    private static boolean isWordPart(char next) {
-        return (next >= 'a' && next <= 'z') || (next >= '0' && next <= '9') || next == '_' || next == '$' || next > '~';
     }
 }

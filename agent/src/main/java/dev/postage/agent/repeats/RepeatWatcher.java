@@ -5,6 +5,7 @@ import dev.postage.agent.boot.PostageRepeats;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.RepeatedCall;
+import dev.postage.agent.counts.SqlKind;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ public final class RepeatWatcher extends PostageRepeats {
                 WatchedMessage.Query.class,
                 WatchedMessage.Shared.class,
                 ReadOnlySql.class,
+                SqlKind.class,
                 FieldLayouts.Declared.class,
                 FieldLayouts.Fields.class)) {
             Class.forName(type.getName());

@@ -4,7 +4,7 @@ package dev.postage.agent.probe.sql;
  * Turns a statement into the name under which it is counted: literals and parameters become {@code ?}, comments go, lists of any
  * length look alike, and whitespace becomes single spaces. The dialect is unknown, so in case of doubt text is removed.
  */
-final class SqlNormalizer {
+public final class SqlNormalizer {
     /** The length of the longest result. */
     static final int MOST_CHARS = 1_000;
 
@@ -40,7 +40,7 @@ final class SqlNormalizer {
     }
 
     /** Accepts any text, also one that is not valid SQL. */
-    static String normalize(String sql) {
+    public static String normalize(String sql) {
         char[] chars = sql.toCharArray();
         SqlNormalizer standard = new SqlNormalizer(chars, chars.length, false);
         String text = standard.run();

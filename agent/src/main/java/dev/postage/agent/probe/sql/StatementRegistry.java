@@ -3,6 +3,7 @@ package dev.postage.agent.probe.sql;
 import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageSql;
+import dev.postage.agent.counts.SqlKind;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MetricSite;
@@ -35,7 +36,7 @@ public final class StatementRegistry {
     /** Must be called before the program starts, because it initialises the classes that it needs. */
     public StatementRegistry(SiteRegistry registry) {
         this.registry = registry;
-        var unused = new Known(SqlNormalizer.normalize("select 1"), 0);
+        var unused = new Known(SqlNormalizer.normalize("select 1"), SqlKind.QUERY.ordinal());
     }
 
     /**
@@ -59,11 +60,16 @@ public final class StatementRegistry {
     }
 
     private synchronized int register(String text) {
-        String item = numbers.size() < MOST_TEXTS || numbers.containsKey(text) ? text : OTHERS;
-        Integer known = numbers.get(item);
+        boolean listed = numbers.size() < MOST_TEXTS || numbers.containsKey(text);
+        String item = listed ? text : OTHERS;
+        // the others share an item, but a call path must still tell a query from a write
+        SqlKind kind = listed ? SqlKind.UNKNOWN : SqlKind.of(text);
+        String name =
+                kind == SqlKind.QUERY ? SqlKind.OTHER_QUERIES : kind == SqlKind.WRITE ? SqlKind.OTHER_WRITES : item;
+        Integer known = numbers.get(name);
         if (known == null) {
             ClassSites sites = new ClassSites(
-                    item,
+                    name,
                     2,
                     List.of(),
                     List.of(),
@@ -76,7 +82,7 @@ public final class StatementRegistry {
                                     item)));
             known = registry.add(sites, Optional.empty());
             PostagePages.reserve(known, sites.slots());
-            numbers.put(item, known);
+            numbers.put(name, known);
         }
         return known;
     }

@@ -2,6 +2,7 @@ package dev.postage.agent.probe.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.SqlKind;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.SiteRegistry;
 import java.util.List;
@@ -43,6 +44,10 @@ class SqlProbeTest {
 
         assertThat(sites.entry(others).sites().metrics().get(0).item()).isEqualTo("(other statements)");
         assertThat(statements.number("select 1 from v")).isEqualTo(others);
+        int write = statements.number("delete from v");
+        assertThat(sites.entry(write).sites().metrics().get(0).item()).isEqualTo("(other statements)");
+        assertThat(SqlKind.of(sites.entry(others).sites().className())).isEqualTo(SqlKind.QUERY);
+        assertThat(SqlKind.of(sites.entry(write).sites().className())).isEqualTo(SqlKind.WRITE);
         assertThat(statements.number("select 2 from t7")).isEqualTo(7);
     }
 }
