@@ -24,6 +24,7 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
     /** A squash merge indents the messages that it joins, or makes a list of them. */
     private static final String START = "(?is)[\\h*+`-]*+" + KEY;
 
+    private static final String END = "[\\h`]*$";
     private static final String NUMBER = "\\+([0-9]{1,30}(?:\\.[0-9]{1,9})?)";
     private static final Pattern FORM =
             Pattern.compile(START + ":\\h*+(.+)\\h" + NUMBER + "\\h?%(?:" + NUMBER + ")?(?:\\h+([a-z]+))?[\\h`]*");
@@ -35,7 +36,8 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
 
     /** Empty if the text is malformed. */
     public static Optional<AcceptLine> parse(String commit, String text) {
-        Matcher line = FORM.matcher(text);
+        Matcher line = FORM.matcher(text.replaceFirst("(?i)(?<=[%\\d])\\h+and\\h+" + Ceiling.READS + END, " linear")
+                .replaceFirst("(?i)\\h" + Ceiling.READS + END, " +0% linear"));
         if (!line.matches()) {
             return Optional.empty();
         }

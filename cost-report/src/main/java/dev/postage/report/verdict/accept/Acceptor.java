@@ -106,10 +106,11 @@ public final class Acceptor {
     }
 
     private void decide(List<String> group, Optional<AcceptLine> covering, Map<String, List<Excess>> growth) {
-        Ceiling suggested = group.stream()
+        List<LimitCheck> checks = group.stream()
                 .flatMap(cause -> growth.get(cause).stream())
-                .map(excess -> Ceiling.above(excess.check()))
-                .reduce(Ceiling.NONE, Ceiling::max);
+                .map(Excess::check)
+                .toList();
+        Ceiling suggested = checks.stream().map(Ceiling::above).reduce(Ceiling.NONE, Ceiling::max);
         for (String cause : group) {
             Excess worst = Collections.max(
                     growth.get(cause),
@@ -117,13 +118,13 @@ public final class Acceptor {
                             Severity.factor(each.check().actual(), each.check().before())));
             Optional<Acceptance.Given> given = covering.or(linesFor(cause)::findFirst)
                     .map(line ->
-                            new Acceptance.Given(line.commit(), line.ceiling().toString()));
+                            new Acceptance.Given(line.commit(), line.ceiling().written(checks)));
             byCause.put(
                     cause,
                     new Acceptance(
                             cause,
                             covering.isPresent(),
-                            suggested.toString(),
+                            suggested.written(checks),
                             given,
                             worst.row(),
                             worst.metric(),

@@ -10,6 +10,7 @@ import dev.postage.report.verdict.Severity;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
@@ -21,6 +22,9 @@ import java.util.List;
  */
 public record Ceiling(BigDecimal percent, BigDecimal amount, Complexity complexity) {
     public static final Ceiling NONE = new Ceiling(BigDecimal.ZERO, BigDecimal.ZERO, Complexity.CONSTANT);
+
+    /** The words for the linear growth of a loop's reads, which no percentage describes. */
+    static final String READS = "a read for each item";
 
     private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.CEILING);
 
@@ -68,6 +72,16 @@ public record Ceiling(BigDecimal percent, BigDecimal amount, Complexity complexi
 
     private static BigDecimal roundedUp(BigDecimal number) {
         return number.round(TWO_DIGITS).setScale(0, RoundingMode.CEILING);
+    }
+
+    /** The same as {@link #toString}, but in words if its class is only there for the reads of a loop. */
+    String written(Collection<LimitCheck> checks) {
+        boolean onlyReads = complexity == Complexity.LINEAR
+                && checks.stream()
+                        .filter(check -> check.classes().isPresent())
+                        .allMatch(check -> check.limit().measure().id().type() == MetricType.SQL_STATEMENTS);
+        String growth = new Ceiling(percent, amount, Complexity.CONSTANT).toString();
+        return !onlyReads ? toString() : growth.equals(NONE.toString()) ? READS : growth + " and " + READS;
     }
 
     @Override
