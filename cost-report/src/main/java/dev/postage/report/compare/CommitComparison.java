@@ -22,6 +22,7 @@ import dev.postage.report.cost.code.changes.BuiltCode;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.AdviceFilter;
 import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Shard;
 import dev.postage.report.document.ShardResult;
@@ -85,33 +86,66 @@ final class CommitComparison {
     ReportDocument compare(SideMeter meter, String setupHelp)
             throws LaunchException, ConfigurationException, LimitException, InterruptedException {
         try {
-            if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios(furtherParts())) {
-                suites = Optional.of(tests.countWorkingTree(findings))
-                        .filter(counted ->
-                                !counted.suites().isEmpty() || options.shard().isPresent());
+            try {
+                return measure(meter, setupHelp);
+            } catch (LaunchException unmeasured) {
+                return withoutTests(unmeasured);
             }
-            List<String> further = options.goesBeyondTests() ? furtherParts() : List.of();
-            findings.expect(Stream.concat(suites.map(any -> TESTS).stream(), further.stream())
-                    .toList());
-            if (suites.isPresent()) {
-                compareTests(suites.get(), further);
-            }
-            if (suites.isEmpty() && !further.isEmpty() && !options.hot().isEmpty()) {
-                throw new LimitException("--hot applies to ordinary tests, but none were compared. Add --tests");
-            }
-            if (suites.isEmpty() && !further.isEmpty()) {
-                HotMarks.noteWithoutTests(checkout.repository(), now).ifPresent(findings.notes()::add);
-            }
-            if (!further.isEmpty()) {
-                compareFurther(meter, further);
-            }
-            requireReports(setupHelp);
-            SuiteComparisonNotes.outsideTheBuild(checkout.changedElsewhere(base, now))
-                    .ifPresent(findings.notes()::add);
-            return findings.report();
         } catch (IOException | UncheckedIOException | DocumentException e) {
             throw new LaunchException("a file of the build cannot be read: " + e.getMessage());
         }
+    }
+
+    private ReportDocument measure(SideMeter meter, String setupHelp)
+            throws LaunchException, ConfigurationException, LimitException, IOException, DocumentException,
+                    InterruptedException {
+        if (options.subject() != Subject.SCENARIOS_OR_TESTS || !hasScenarios(furtherParts())) {
+            suites = Optional.of(tests.countWorkingTree(findings))
+                    .filter(counted ->
+                            !counted.suites().isEmpty() || options.shard().isPresent());
+        }
+        List<String> further = options.goesBeyondTests() ? furtherParts() : List.of();
+        findings.expect(Stream.concat(suites.map(any -> TESTS).stream(), further.stream())
+                .toList());
+        if (suites.isPresent()) {
+            compareTests(suites.get(), further);
+        }
+        if (suites.isEmpty() && !further.isEmpty() && !options.hot().isEmpty()) {
+            throw new LimitException("--hot applies to ordinary tests, but none were compared. Add --tests");
+        }
+        if (suites.isEmpty() && !further.isEmpty()) {
+            HotMarks.noteWithoutTests(checkout.repository(), now).ifPresent(findings.notes()::add);
+        }
+        if (!further.isEmpty()) {
+            compareFurther(meter, further);
+        }
+        requireReports(setupHelp);
+        SuiteComparisonNotes.outsideTheBuild(checkout.changedElsewhere(base, now))
+                .ifPresent(findings.notes()::add);
+        return findings.report();
+    }
+
+    /**
+     * Reports the new reads for each item if nothing could be measured, as when the tests need Docker.
+     *
+     * @throws LaunchException that reason, if the class files show none
+     */
+    private ReportDocument withoutTests(LaunchException reason)
+            throws LaunchException, IOException, InterruptedException {
+        boolean judged = findings.hasReports()
+                || Thread.currentThread().isInterrupted()
+                || options.shard().isPresent()
+                || tests.own().filter(build -> !build.passed()).isPresent();
+        List<QueryFinding> found = judged || !checkout.isCompiled(now)
+                ? List.of()
+                : new ReadComparison(checkout, base, now, options).withoutTests();
+        if (found.isEmpty()) {
+            throw reason;
+        }
+        findings.addAll(found);
+        findings.notes()
+                .add("Only the loops were checked, by their code. The rest was NOT CHECKED: " + reason.getMessage());
+        return findings.report();
     }
 
     /** Settles a report on what a shard has found so far. */

@@ -43,11 +43,20 @@ public record ProjectTests(
     /**
      * The tests of all modules, as one suite.
      *
-     * @param root the copy, which exists until the command ends
-     * @param classFolders those of its main code
+     * @param build the folders of all modules
      * @param failure why some tests did not run to their end, or lost their counts
      */
-    public record Counted(SuiteCost suite, Path root, List<Path> classFolders, Optional<String> failure) {}
+    public record Counted(SuiteCost suite, BuildFolders build, Optional<String> failure) {
+        /** The copy, which exists until the command ends. */
+        public Path root() {
+            return build.module();
+        }
+
+        /** Those of its main code. */
+        public List<Path> classFolders() {
+            return build.layout().main();
+        }
+    }
 
     /**
      * Counts the tests, including those that fail.
@@ -108,7 +117,7 @@ public record ProjectTests(
                 layouts.stream().flatMap(layout -> layout.tests().stream()).toList(),
                 List.of());
         BuildFolders build = new BuildFolders(root, result.modules().get(0).output(), all);
-        return new Counted(SuiteReader.read(root, folders, build), root, all.main(), breakdown(result));
+        return new Counted(SuiteReader.read(root, folders, build), build, breakdown(result));
     }
 
     private static Optional<String> breakdown(BuildResult result) throws IOException {

@@ -13,7 +13,6 @@ import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.methods.GeneratedFiles;
 import dev.postage.report.compare.methods.MethodComparison;
-import dev.postage.report.compare.methods.QueryComparison;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.suites.ChangedFiles;
 import dev.postage.report.compare.suites.CountedSuites;
@@ -26,16 +25,10 @@ import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.compare.suites.SuiteCounter;
 import dev.postage.report.cost.code.changes.EditedMethod;
-import dev.postage.report.cost.code.changes.Edits;
-import dev.postage.report.cost.code.classes.MainCode;
-import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.Account;
-import dev.postage.report.document.QueryFinding;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceFiles;
-import dev.postage.report.measure.WasteSearch;
 import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -182,7 +174,7 @@ record TestComparison(
                 .addTo(findings, counter(base, watch), counter(now, watch))
                 .forEach(methods::add);
         findings.runawayTests().addAll(watch.found());
-        compareQueries(suites, before, methods.edits(), findings);
+        new ReadComparison(checkout, base, now, options).compare(suites, before, methods.edits(), findings);
         Stream.concat(Stream.of(suites), counted.stream())
                 .map(CountedSuites::lackingCounts)
                 .forEach(findings.uncheckedModules()::addAll);
@@ -203,30 +195,6 @@ record TestComparison(
         return new Result(methods, moved.followed());
     }
 
-    private void compareQueries(CountedSuites suites, SavedSuites before, Edits edits, Findings findings)
-            throws LaunchException, IOException, InterruptedException {
-        if (!suites.reads().complete()) {
-            findings.notes()
-                    .add("NOT CHECKED: the tests read on more call paths than Postage records,"
-                            + " so it may have missed a read for each item.");
-        }
-        Predicate<Waste> silenced = waste -> options.noAdvice().stream().anyMatch(waste::isAt);
-        List<QueryFinding> found = new QueryComparison(
-                        suites.reads().paths(),
-                        suites.suites().values().stream()
-                                .flatMap(suite -> suite.tests().stream())
-                                .toList(),
-                        MainCode.of(suites.classes()),
-                        edits,
-                        before.itemReads())
-                .find(findings.merged().suites(), () -> MainCode.of(checkout.mainCode(base)), options.strict());
-        if (!found.isEmpty()) {
-            SourceFiles sources = new SourceFiles(checkout.modules(now).get(0).folder(), Map.of());
-            WasteSearch search = new WasteSearch(new ClassFiles(List.of()), sources);
-            findings.addAll(QueryComparison.worthReporting(found, silenced.or(search::isMarked)));
-        }
-    }
-
     /** If the libraries have changed, only a build of the base can tell what its snapshots and version ranges resolve to today. */
     private Optional<SavedSuites> cachedBase(CountedSuites suites)
             throws LaunchException, IOException, InterruptedException {
@@ -240,7 +208,7 @@ record TestComparison(
 
     private SavedSuites save(Commit commit, CountedSuites counted)
             throws LaunchException, IOException, InterruptedException {
-        SavedSuites saved = SavedSuites.of(counted);
+        SavedSuites saved = SavedSuites.of(counted, checkout.mappings(commit));
         cache.add(commit, checkout.description(), libraries(commit), counted, saved);
         return saved;
     }

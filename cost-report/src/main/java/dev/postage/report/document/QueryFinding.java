@@ -42,7 +42,11 @@ public record QueryFinding(Waste waste, String cause, boolean fails, Optional<Ac
     /** The shards of a comparison may each see it with another statement. */
     @Override
     public Object identity() {
-        return List.of(waste.rule(), waste.line().position(), waste.payer().position());
+        return List.of(
+                waste.rule(),
+                waste.line().position(),
+                waste.payer().position(),
+                waste.payer().description().replaceFirst("(?s)(, which )?runs .*", ""));
     }
 
     /** What was constant now grows with the data, so no percentage accepts it. */

@@ -170,7 +170,7 @@ final class CompareQueriesIT {
 
             assertThat(findings(ReportDocument.read(Files.readString(folder.resolve("r.json")))))
                     .containsExactlyInAnyOrder("read-for-each-item at 5", "read-for-each-item at 6 fails");
-            assertThat(screen).contains("Postage-Accept: app.Store#lazily +0% linear");
+            assertThat(screen).contains("Postage-Accept: app.Store#lazily a read for each item");
         }
     }
 

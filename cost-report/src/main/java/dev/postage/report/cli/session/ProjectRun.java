@@ -5,6 +5,8 @@ import dev.postage.report.compare.builds.Build;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.cost.code.marks.HotMethodFinder;
 import dev.postage.report.cost.code.marks.Mark;
 import dev.postage.report.cost.code.marks.Marks;
@@ -74,7 +76,10 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
                         (type, file) -> sources.onlyText(type, file)
                                 .map(text -> SourceVersion.of(text.digest()))
                                 .orElse(SourceVersion.unknown(file + " was not found, or is in several modules.")))
-                .in(counted.suite())
+                .in(
+                        counted.suite(),
+                        new MainCode(counted.build().classes(/* tests= */ false).stream()),
+                        DataMappings.in(counted.build().dataMappings()))
                 .with(hotMethods(counted, marks, hot));
         search.usedMarks().forEach(marks::accept);
         marks.warnings().forEach(console::note);

@@ -3,10 +3,12 @@ package dev.postage.report.compare.builds;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.loops.DataMappings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -162,6 +164,15 @@ public record BuildResult(
             classes.put(module.name(), module.folders().classes(false));
         }
         return classes;
+    }
+
+    /** The same for the main resources of all modules. */
+    public DataMappings mappings() throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (BuiltModule module : modules) {
+            texts.addAll(module.folders().dataMappings());
+        }
+        return DataMappings.in(texts);
     }
 
     /** Whether a JVM has reserved a counts file, and never finished it. */

@@ -5,6 +5,7 @@ import dev.postage.report.compare.git.WorkingCopy;
 import dev.postage.report.compare.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.document.Shard;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
@@ -204,6 +205,11 @@ public final class Checkout implements Builds {
         return resultOf(commit).mainCode();
     }
 
+    /** The same for what its resources declare. */
+    public DataMappings mappings(Commit commit) throws LaunchException, IOException, InterruptedException {
+        return resultOf(commit).mappings();
+    }
+
     /** Fills the checkout of a commit with compiled code. */
     public interface Restorer {
         /**
@@ -233,6 +239,13 @@ public final class Checkout implements Builds {
     /** Whether every module of a built commit got to the end of its build. */
     public boolean isIntact(Commit commit) {
         return builds.get(commit).failures().isEmpty();
+    }
+
+    /** Whether the main code of a commit has been compiled, in place or here, whatever became of its tests. */
+    public boolean isCompiled(Commit commit) {
+        return Optional.ofNullable(inPlace.getOrDefault(commit, builds.get(commit)))
+                .filter(result -> result.failures().values().stream().allMatch(BuildResult.Failure::inTests))
+                .isPresent();
     }
 
     /** The folder of the current commit. */

@@ -5,10 +5,11 @@ import dev.postage.agent.counts.ReadPath;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.Answer;
+import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.cost.code.loops.ItemCall;
 import dev.postage.report.cost.code.loops.ItemCalls;
-import dev.postage.report.cost.code.loops.LoopedReads;
-import dev.postage.report.cost.code.loops.MainLoops;
+import dev.postage.report.cost.code.loops.LoopHistory;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.cost.waste.ItemWaste;
@@ -27,45 +28,49 @@ import dev.postage.report.verdict.account.QueryRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the reads for each item that a change has added, and the conditions that its queries have lost. */
 public final class QueryComparison {
     private static final String REMEDY_FOR_SCAN = "Let the database filter the rows.";
 
+    /** Through more calls, an untested read says little about a loop that nobody has touched. */
+    private static final int MOST_CALLS_BELOW_OLD_LOOP = 3;
+
     private final List<ReadPath> paths;
-    private final MainLoops loops;
+    private final Code now;
     private final Edits edits;
     private final List<String> atBase;
-    private final List<ItemCall> calls;
+    private final ItemCalls calls;
     private final BiPredicate<MethodKey, LineCost> ran;
+
+    /** The main code of a commit. */
+    public record Code(MainCode classes, DataMappings mappings) {}
 
     /** Builds the base if its counts came from the cache. */
     public interface BaseCode {
-        MainCode get() throws LaunchException, IOException, InterruptedException;
+        Code get() throws LaunchException, IOException, InterruptedException;
     }
 
     /**
      * @param paths those of the later commit's tests
      * @param rows those tests
-     * @param atBase the {@link ItemCall#traces} of the base's tests
+     * @param atBase the {@link ItemCall#traces} of the base, which spare most comparisons its code; may be empty
      */
-    public QueryComparison(List<ReadPath> paths, List<TestCost> rows, MainCode code, Edits edits, List<String> atBase) {
+    public QueryComparison(List<ReadPath> paths, List<TestCost> rows, Code now, Edits edits, List<String> atBase) {
         this.ran = (test, line) ->
                 rows.stream().filter(row -> row.method().equals(test)).anyMatch(row -> mayHaveRun(row, line));
         this.paths = paths;
-        this.loops = new MainLoops(code);
+        this.now = now;
         this.edits = edits;
         this.atBase = atBase;
-        this.calls = ItemCalls.in(paths, loops);
+        this.calls = new ItemCalls(now.classes(), now.mappings(), paths);
     }
 
     /**
@@ -79,69 +84,79 @@ public final class QueryComparison {
         List<QueryFinding> found = new ArrayList<>(newReads(suites, base));
         suites.forEach(suite ->
                 suite.tests().forEach(test -> lostConditions(test, strict).forEach(found::add)));
-        calls.stream()
-                .filter(call -> !call.reads())
-                .forEach(call -> changedLine(call)
-                        .ifPresent(line -> found.add(finding(ItemWaste.of(call), nameOf(line), false))));
+        calls.all().stream()
+                .filter(call ->
+                        !call.reads() && call.tested() && changedLine(call).isPresent())
+                .forEach(call -> found.add(finding(ItemWaste.of(call, Answer.YES), causeOf(call), false)));
         return found;
-    }
-
-    /**
-     * Leaves out an outer loop, and a second read in the same loop, which add nothing until the first is fixed.
-     *
-     * @param silenced whether the user wants no advice on its lines
-     */
-    public static List<QueryFinding> worthReporting(List<QueryFinding> found, Predicate<Waste> silenced) {
-        Set<List<String>> seen = new HashSet<>();
-        return found.stream()
-                .filter(each -> !silenced.test(each.waste()))
-                .filter(each -> seen.add(List.of(
-                                each.waste().rule(),
-                                each.cause(),
-                                each.waste().line().position()))
-                        && seen.add(List.of(
-                                each.waste().rule(),
-                                each.cause(),
-                                each.waste().payer().position(),
-                                each.waste().payer().description())))
-                .toList();
     }
 
     private List<QueryFinding> newReads(List<TestSuite> suites, BaseCode base)
             throws LaunchException, IOException, InterruptedException {
-        List<String> now = ItemCall.traces(calls);
-        List<ItemCall> unseen = calls.stream()
-                .filter(call -> call.reads()
-                        && call.subjects().stream()
-                                .anyMatch(subject ->
-                                        Collections.frequency(now, subject) > Collections.frequency(atBase, subject)))
-                .toList();
-        boolean anyEdited = unseen.stream().anyMatch(call -> editedMethod(call).isPresent());
-        LoopedReads later = new LoopedReads(loops, calls);
-        LoopedReads earlier = anyEdited ? new LoopedReads(new MainLoops(base.get()), calls) : later;
-        Map<ItemCall.Kind, List<LoopedReads.Reads>> lost = new EnumMap<>(ItemCall.Kind.class);
-        List<QueryFinding> found = new ArrayList<>();
-        for (ItemCall call : unseen) {
-            Optional<String> ofTest = causeOfFailingTest(call, suites);
-            LoopedReads.Reads reads = later.beside(call);
-            QueryRules.LoopChange change = new QueryRules.LoopChange(
-                    ofTest.isPresent(),
-                    editedMethod(call).isPresent(),
-                    changedLine(call).isPresent(),
-                    new QueryRules.Sides(
-                            Collections.frequency(atBase, call.home()), Collections.frequency(now, call.home())),
-                    new QueryRules.Sides(earlier.beside(call).of(call.kind()), reads.of(call.kind())),
-                    lost.computeIfAbsent(call.kind(), kind -> earlier.lostIn(later, kind)).stream()
-                            .filter(reads::resemble)
-                            .count());
-            if (QueryRules.READ_FOR_EACH_ITEM.appliesTo(change)) {
-                String cause = ofTest.filter(name -> !name.isEmpty())
-                        .orElseGet(() -> nameOf(
-                                changedLine(call).or(() -> editedMethod(call)).orElse(call.loop())));
-                found.add(finding(ItemWaste.of(call), cause, true));
+        List<String> traces = ItemCall.traces(calls.all());
+        Map<ItemCall, Answer> answers = new LinkedHashMap<>();
+        Optional<LoopHistory> history = Optional.empty();
+        for (ItemCall call : calls.all()) {
+            if (!call.reads() || !call.certain().possible()) {
+                continue;
             }
+            Answer isNew = causeOfFailingTest(call, suites).isPresent() ? Answer.YES : Answer.NO;
+            if (!isNew.possible()
+                    && isReachedByChange(call)
+                    && Collections.frequency(traces, call.trace()) > Collections.frequency(atBase, call.trace())) {
+                history = history.isPresent() ? history : Optional.of(history(base.get()));
+                isNew = history.get()
+                        .isNew(call, loopChanged(call), changedLine(call).isPresent());
+            }
+            answers.put(call, isNew);
         }
-        return found;
+        answers.values().removeIf(answer -> !answer.possible());
+        return ItemCalls.innermost(List.copyOf(answers.keySet())).stream()
+                // of two loops in a method that read the same, the changed one is new
+                .filter(call -> loopChanged(call)
+                        || answers.keySet().stream()
+                                .noneMatch(other -> other.trace().equals(call.trace()) && loopChanged(other)))
+                .map(call -> {
+                    QueryRules.LoopChange change = new QueryRules.LoopChange(call.certain(), answers.get(call));
+                    return finding(
+                            ItemWaste.of(call, change.answer()),
+                            causeOfFailingTest(call, suites)
+                                    .filter(name -> !name.isEmpty())
+                                    .orElseGet(() -> causeOf(call)),
+                            QueryRules.READ_FOR_EACH_ITEM.appliesTo(change));
+                })
+                .sorted(Comparator.comparing(each -> !each.fails()))
+                .toList();
+    }
+
+    private LoopHistory history(Code base) {
+        return new LoopHistory(
+                base.classes(),
+                calls.allIn(base.classes(), base.mappings()),
+                now.classes(),
+                paths.isEmpty() ? calls.all() : calls.allIn(now.classes(), now.mappings()));
+    }
+
+    private boolean isReachedByChange(ItemCall call) {
+        return editedMethod(call).isPresent()
+                && (call.tested()
+                        || call.certain().equals(Answer.YES)
+                        || loopChanged(call)
+                        || call.lines().stream()
+                                        .map(QueryComparison::nameOf)
+                                        .distinct()
+                                        .count()
+                                <= MOST_CALLS_BELOW_OLD_LOOP);
+    }
+
+    private boolean loopChanged(ItemCall call) {
+        return wayOf(call)
+                .filter(line -> nameOf(line).equals(nameOf(call.loop())))
+                .anyMatch(this::hasChanged);
+    }
+
+    private String causeOf(ItemCall call) {
+        return nameOf(changedLine(call).or(() -> editedMethod(call)).orElse(call.loop()));
     }
 
     /**
@@ -164,7 +179,8 @@ public final class QueryComparison {
     }
 
     private boolean adds(TestSuite.Test test, ItemCall call) {
-        return ran.test(test.method(), call.loop())
+        return call.tested()
+                && ran.test(test.method(), call.loop())
                 && statementsOf(test)
                         .anyMatch(each -> call.statements().contains(each.item())
                                 && each.grew()
@@ -203,7 +219,7 @@ public final class QueryComparison {
         return paths.stream()
                 .filter(path -> Items.redact(MetricType.SQL_STATEMENTS.key(), path.statement())
                         .equals(statement))
-                .map(path -> ItemCalls.linesOf(path, loops))
+                .map(calls::linesOf)
                 .filter(lines -> lines.stream().allMatch(line -> ran.test(test.method(), line)))
                 .flatMap(List::stream)
                 .reduce((outer, inner) -> isEdited(outer) && !isEdited(inner) ? outer : inner);
@@ -223,10 +239,11 @@ public final class QueryComparison {
     }
 
     private Optional<LineCost> changedLine(ItemCall call) {
-        return wayOf(call)
-                .filter(line -> edits.methods().values().stream()
-                        .anyMatch(method -> method.hasChanged(line.className(), line.line())))
-                .findFirst();
+        return wayOf(call).filter(this::hasChanged).findFirst();
+    }
+
+    private boolean hasChanged(LineCost line) {
+        return edits.methods().values().stream().anyMatch(method -> method.hasChanged(line.className(), line.line()));
     }
 
     private Optional<LineCost> editedMethod(ItemCall call) {

@@ -5,9 +5,9 @@ import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.compare.builds.BuildResult;
 import dev.postage.report.cost.code.changes.BuiltCode;
 import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.cost.code.loops.ItemCall;
 import dev.postage.report.cost.code.loops.ItemCalls;
-import dev.postage.report.cost.code.loops.MainLoops;
 import dev.postage.report.cost.code.tests.TestCodeUse;
 import dev.postage.report.cost.suite.SuiteCost;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param unfinished the tests that were counted only up to a failure
  * @param ran the tests that passed or failed
  * @param missing the tests that passed, but have no counts
- * @param itemReads the {@link ItemCall#traces} of the reads that its tests made for each item
+ * @param itemReads the {@link ItemCall#traces} of its reads for each item
  * @param notes what Postage changed about the build
  */
 public record SavedSuites(
@@ -45,8 +45,13 @@ public record SavedSuites(
         List<String> itemReads,
         List<String> notes) {
 
-    /** Turns counts into baselines. */
+    /** Turns counts into baselines, without the reads that only mapper files declare. */
     public static SavedSuites of(CountedSuites counted) {
+        return of(counted, DataMappings.NONE);
+    }
+
+    /** The same with those reads. */
+    public static SavedSuites of(CountedSuites counted, DataMappings mappings) {
         Map<String, SavedSuite> baselines = new TreeMap<>();
         Map<String, Trouble> troubles = new LinkedHashMap<>(counted.troubles());
         counted.suites().forEach((module, suite) -> {
@@ -69,7 +74,11 @@ public record SavedSuites(
                 TestCodeUse.of(
                         counted.suites().values().stream().map(SuiteCost::code).toList()),
                 SavedMethodCosts.of(counted.suites()),
-                ItemCall.traces(ItemCalls.in(counted.reads().paths(), new MainLoops(MainCode.of(counted.classes())))),
+                ItemCall.traces(new ItemCalls(
+                                MainCode.of(counted.classes()),
+                                mappings,
+                                counted.reads().paths())
+                        .all()),
                 counted.build().adjustments().notes());
     }
 

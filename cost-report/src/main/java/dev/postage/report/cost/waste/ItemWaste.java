@@ -1,9 +1,15 @@
 package dev.postage.report.cost.waste;
 
+import dev.postage.report.cost.code.loops.Answer;
 import dev.postage.report.cost.code.loops.ItemCall;
+import dev.postage.report.cost.code.loops.LoopHistory;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.SourceNames;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Words a call for each item as advice. */
@@ -11,33 +17,69 @@ public final class ItemWaste {
     /** The name in JSON of a read for each item. */
     public static final String READ = "read-for-each-item";
 
+    /** That of such a read, if something about it is unknown. */
+    public static final String POSSIBLE_READ = "possible-read-for-each-item";
+
+    /** Stands between a callee and its statement in a payer's description. */
+    public static final String RUNS = ", which runs ";
+
     /** That of a write for each item. */
     public static final String WRITE = "write-for-each-item";
 
     private ItemWaste() {}
 
-    /** The loop is its line, and the line that reads or writes its payer. */
-    public static Waste of(ItemCall call) {
-        String action = call.statements().isEmpty()
-                ? "calls " + call.callee()
-                : "runs " + call.statements().first();
-        LineCost last = call.last().with(action, Counts.ZERO, Optional.empty());
+    /**
+     * The loop is its line, and the line that reads or writes its payer.
+     *
+     * @param answer to all the questions about it
+     */
+    public static Waste of(ItemCall call, Answer answer) {
+        LineCost last = call.last().with(action(call), Counts.ZERO, Optional.empty());
+        boolean certain = answer.equals(Answer.YES);
         String problem = switch (call.kind()) {
-            case QUERY -> "queries";
-            case LAZY_ASSOCIATION -> "loads an association";
-            case REQUEST -> "sends a request";
+            case QUERY -> certain ? "queries" : "may query";
+            case LAZY_ASSOCIATION -> certain ? "loads an association" : "may load an association";
+            case REQUEST -> certain ? "sends a request" : "may send a request";
             case WRITE -> "writes";
         };
-        String remedy = switch (call.kind()) {
+        return new Waste(
+                !call.reads() ? WRITE : certain ? READ : POSSIBLE_READ,
+                call.loop().with(problem + " for each item", Counts.ZERO, Optional.of(last)),
+                Stream.of(
+                                way(call),
+                                call.generatedFrom().map(mapper -> "The code to change is the mapper " + mapper + "."),
+                                answer.doubt().map(doubt -> "Postage cannot tell " + doubt + "."),
+                                Optional.of(remedy(call)).filter(any -> !answer.equals(LoopHistory.JOB)))
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    private static String action(ItemCall call) {
+        if (call.statements().isEmpty()) {
+            return "calls " + call.callee();
+        }
+        String statement = call.statements().first();
+        return call.isDeclaredByProject() ? "calls " + call.callee() + RUNS + statement : "runs " + statement;
+    }
+
+    /** A test's failure shows the way to a read, but without one the reader would have to search for it. */
+    private static Optional<String> way(ItemCall call) {
+        List<String> methods = call.lines().stream()
+                .map(line -> SourceNames.withoutPackage(line.className()) + "." + line.method())
+                .distinct()
+                .skip(1)
+                .toList();
+        String through = methods.isEmpty() ? "" : " The loop gets there through " + String.join(" > ", methods) + ".";
+        return Optional.of("No test ran this read." + through).filter(any -> !call.tested());
+    }
+
+    private static String remedy(ItemCall call) {
+        return switch (call.kind()) {
             case QUERY -> "Read the data of all items with one query before the loop, by a join or a list of keys.";
             case LAZY_ASSOCIATION -> "Load the association with the items, by a fetch join or an entity graph.";
             case REQUEST -> "Ask for all items in one request.";
             case WRITE -> "Write all items in one batch.";
         };
-        return new Waste(
-                call.reads() ? READ : WRITE,
-                call.loop().with(problem + " for each item", Counts.ZERO, Optional.of(last)),
-                remedy);
     }
 
     /** Whether it says more about a method than that method's advice by this rule does. */
@@ -51,6 +93,6 @@ public final class ItemWaste {
 
     /** Whether it is about a call for each item. */
     public static boolean isOne(Waste waste) {
-        return waste.rule().equals(READ) || waste.rule().equals(WRITE);
+        return Set.of(READ, POSSIBLE_READ, WRITE).contains(waste.rule());
     }
 }

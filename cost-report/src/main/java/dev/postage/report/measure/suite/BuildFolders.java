@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.postage.report.cost.code.changes.TestInputs;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.ProjectDigester;
+import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.cost.code.tests.TestCode;
 import dev.postage.report.cost.code.tests.TestData;
 import dev.postage.report.runs.MethodKey;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,6 +44,7 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
     private static final Pattern NOT_DATA =
             Pattern.compile("\\..*|src|target|build|bin|out(put)?|logs?|te?mp|node_modules|postage.*");
     private static final int MAX_INDEX = 1 << 16;
+    private static final int MAX_MAPPING_BYTES = 1 << 20;
 
     /** As far as from {@code build/postage/test} to its module. */
     private static final int LEVELS = 4;
@@ -119,6 +122,29 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
             }
         }
         return classes;
+    }
+
+    /**
+     * The texts of the main resources that may declare how data is read.
+     *
+     * @throws IOException if one cannot be read
+     */
+    public List<String> dataMappings() throws IOException {
+        PathMatcher names = module.getFileSystem().getPathMatcher("glob:" + DataMappings.FILES);
+        List<Path> folders = new ArrayList<>(layout.main());
+        // Gradle keeps the resources apart from the classes
+        layout.main()
+                .forEach(classes ->
+                        folders.add(classes.resolve("../../../resources/main").normalize()));
+        List<String> texts = new ArrayList<>();
+        for (Path folder : Set.copyOf(folders)) {
+            for (Path file : files(folder).values()) {
+                if (names.matches(file.getFileName()) && Files.size(file) < MAX_MAPPING_BYTES) {
+                    texts.add(Files.readString(file, ISO_8859_1));
+                }
+            }
+        }
+        return texts;
     }
 
     /** Prefers the sources of the resources, because their copies may be stale, or hold the time of the build. */

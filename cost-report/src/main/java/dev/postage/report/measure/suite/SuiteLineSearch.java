@@ -3,8 +3,9 @@ package dev.postage.report.measure.suite;
 import dev.postage.report.cost.code.changes.BuiltCode;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.DataMappings;
+import dev.postage.report.cost.code.loops.ItemCall;
 import dev.postage.report.cost.code.loops.ItemCalls;
-import dev.postage.report.cost.code.loops.MainLoops;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.SuiteCost;
@@ -22,7 +23,6 @@ import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceVersion;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,8 +46,13 @@ public record SuiteLineSearch(
     /** Waste must take one part in this many of the main code's instructions, in all tests or in those that run it. */
     private static final int MIN_SHARE = 200;
 
-    /** The suite must have been counted by line. */
+    /** The suite must have been counted by line. Only the classes that it has loaded are searched for loops. */
     public SuiteLineCosts in(SuiteCost suite) {
+        return in(suite, new MainCode(suite.code().files().loaded().stream()), DataMappings.NONE);
+    }
+
+    /** The same with all of the main code. */
+    public SuiteLineCosts in(SuiteCost suite, MainCode code, DataMappings mappings) {
         TestedLines tested = new TestedLines(suite);
         List<Line> all = tested.lines();
         long total = all.stream()
@@ -87,21 +92,26 @@ public record SuiteLineSearch(
         return new SuiteLineCosts(
                 total,
                 shown,
-                Stream.concat(loops(suite), repeats.notingOverlap(advice).stream())
+                Stream.concat(
+                                loops(new ItemCalls(
+                                        code, mappings, suite.reads().paths())),
+                                repeats.notingOverlap(advice).stream())
                         .toList(),
                 methods,
                 List.of());
     }
 
-    /** The calls for each item, the reads first. Each loop is listed once. */
-    private Stream<Waste> loops(SuiteCost suite) {
-        Set<List<Object>> seen = new HashSet<>();
-        MainCode code = new MainCode(suite.code().files().loaded().stream());
-        return ItemCalls.in(suite.reads().paths(), new MainLoops(code)).stream()
-                .sorted(Comparator.comparing(call -> !call.reads()))
-                .map(ItemWaste::of)
-                .filter(waste -> !search.isMarked(waste) && noAdvice.stream().noneMatch(waste::isAt))
-                .filter(waste -> seen.add(List.of(waste.rule(), waste.line().position())));
+    /** The calls for each item: the reads that tests have made, the other certain ones, the possible ones, and the writes. */
+    private Stream<Waste> loops(ItemCalls calls) {
+        List<ItemCall> listed = calls.all().stream()
+                .filter(call -> call.certain().possible() && (call.reads() || call.tested()))
+                .toList();
+        return ItemCalls.innermost(listed).stream()
+                .sorted(Comparator.comparing((ItemCall call) -> !call.reads())
+                        .thenComparing(call -> !call.tested())
+                        .thenComparing(call -> call.certain().doubt().isPresent()))
+                .map(call -> ItemWaste.of(call, call.certain()))
+                .filter(waste -> !search.isMarked(waste) && noAdvice.stream().noneMatch(waste::isAt));
     }
 
     /** Compared with an empty project, every line is a changed one. */

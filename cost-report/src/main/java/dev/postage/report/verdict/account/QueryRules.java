@@ -1,5 +1,8 @@
 package dev.postage.report.verdict.account;
 
+import dev.postage.agent.counts.SqlKind;
+import dev.postage.report.cost.code.loops.Answer;
+import dev.postage.report.cost.code.loops.LoopHistory;
 import dev.postage.report.verdict.Rule;
 import java.util.regex.Pattern;
 
@@ -9,41 +12,29 @@ import java.util.regex.Pattern;
 public final class QueryRules {
     public static final Rule<LoopChange> READ_FOR_EACH_ITEM = new Rule<>(
             "read for each item",
-            "A change fails if it makes a loop read for each item, unless it only edits or moves such a read.",
-            it -> it.failsTest() || it.addsRead());
+            "A change fails if a call is known to read, to be made for each item, and to be new. If one of the three"
+                    + " is unknown, it gets a notice.",
+            it -> it.answer().equals(Answer.YES));
 
     public static final Rule<Rewrite> LOST_CONDITION = new Rule<>(
             "lost condition",
             "A select that loses its whole `where` clause gets a notice, and fails with `--strict`.",
-            it -> it.now.matches("(?is)\\s*select\\b.*")
+            it -> SqlKind.of(it.now) == SqlKind.QUERY
                     && count("where", it.before) > 0
                     && count("where", it.now) == 0
                     && count("on|having", it.now) <= count("on|having", it.before));
 
     /**
-     * A read that the tests made for each item. The numbers are those of the loops in its method.
+     * A read that a loop may make.
      *
-     * @param failsTest whether its statement is new for each item, and breaks the limit of a test
-     * @param edited whether a method on its way from the loop has changed
-     * @param onChangedLine whether a line on that way has
-     * @param seen how many reads the tests made there
-     * @param possible how many of its kind the class files show
-     * @param moved how many such reads other methods have lost
+     * @param repeatedRead whether the call reads, and is made for each item
      */
-    public record LoopChange(
-            boolean failsTest, boolean edited, boolean onChangedLine, Sides seen, Sides possible, long moved) {
-        /** New tests can show an old read, and a new branch can only replace one, so both numbers must grow. */
-        private boolean addsRead() {
-            long made = (seen.before > 0 ? seen.before : possible.before) + moved;
-            return edited
-                    && seen.now > made
-                    && Math.max(1, possible.now) > possible.before + moved
-                    && (onChangedLine || (possible.before == 0 && possible.now > 0));
+    public record LoopChange(Answer repeatedRead, Answer isNew) {
+        /** No if any answer is, and otherwise the first doubt. */
+        public Answer answer() {
+            return isNew.equals(LoopHistory.JOB) && repeatedRead.possible() ? isNew : repeatedRead.and(isNew);
         }
     }
-
-    /** A number at the base, and at the later commit. */
-    public record Sides(long before, long now) {}
 
     /** The text of a statement at both commits. */
     public record Rewrite(String before, String now) {}

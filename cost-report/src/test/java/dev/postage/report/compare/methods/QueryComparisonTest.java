@@ -7,10 +7,11 @@ import dev.postage.report.cost.code.changes.BuiltCode;
 import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.cost.code.loops.ItemCall;
 import dev.postage.report.cost.code.loops.ItemCalls;
-import dev.postage.report.cost.code.loops.MainLoops;
 import dev.postage.report.cost.suite.SuiteCost;
+import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.section.comparison.QuerySections;
@@ -63,10 +64,12 @@ final class QueryComparisonTest {
             """;
     private static final Map<String, String> LIBRARIES = Map.of(
             "Repository", "package org.springframework.data; public interface Repository {}",
-            "OneToMany", """
-                package jakarta.persistence; import java.lang.annotation.*;
-                @Retention(RetentionPolicy.RUNTIME) public @interface OneToMany {}
-                """,
+            "Modifying", annotation("org.springframework.data.jpa.repository", "Modifying", ""),
+            "Query", annotation("org.springframework.data.jpa.repository", "Query", "String value();"),
+            "Select", annotation("org.apache.ibatis.annotations", "Select", "String[] value();"),
+            "BatchSize", annotation("org.hibernate.annotations", "BatchSize", ""),
+            "Service", annotation("org.springframework.stereotype", "Service", ""),
+            "OneToMany", annotation("jakarta.persistence", "OneToMany", ""),
             "Bag", """
                 package org.hibernate.collection; import java.util.*;
                 public class Bag extends AbstractList<Integer> {
@@ -79,13 +82,29 @@ final class QueryComparisonTest {
                 }
                 """);
 
+    private static final Map<String, String> MARKS =
+            Map.of(ItemWaste.READ, "N+1", ItemWaste.POSSIBLE_READ, "notice", ItemWaste.WRITE, "write");
+
+    private static final DataMappings MAPPINGS = DataMappings.in(List.of("""
+            <mapper namespace="Shop$Shelves">
+              <select resultType="int" id="sizeOf">select size from shelf <where>id = #{id}</where></select>
+              <update id="getRidOf">delete from shelf where id = #{id}</update>
+              <!-- <select id="selectOld">select 1</select> -->
+            </mapper>
+            """));
+
     @TempDir
     private static Path folder;
 
     private record Side(List<CompiledClass> classes, List<ReadPath> paths) {
-        MainCode code() {
-            return new MainCode(classes.stream());
+        QueryComparison.Code code() {
+            return new QueryComparison.Code(new MainCode(classes.stream()), MAPPINGS);
         }
+    }
+
+    private static String annotation(String in, String name, String elements) {
+        return "package %s; import java.lang.annotation.*; @Retention(RetentionPolicy.RUNTIME) public @interface %s { %s }"
+                .formatted(in, name, elements);
     }
 
     static Stream<Named<String>> cases() throws IOException {
@@ -101,8 +120,8 @@ final class QueryComparisonTest {
     void findsTheMarkedLoopsWhetherOrNotTheBaseHadATest(String source) throws Exception {
         List<String> lines = source.lines().toList();
         List<String> expected = IntStream.range(0, lines.size())
-                .filter(index -> lines.get(index).matches(".*// (N\\+1|write)"))
-                .mapToObj(index -> (index + 1) + (lines.get(index).endsWith("write") ? " is advice" : " fails"))
+                .filter(index -> lines.get(index).matches(".*// (N\\+1|notice|write)"))
+                .mapToObj(index -> (index + 1) + lines.get(index).replaceFirst(".*//", ""))
                 .toList();
         Side base = run(source, "$1");
         Side now = run(source, "$2");
@@ -140,6 +159,27 @@ final class QueryComparisonTest {
                                         "N+1 loop: Shop.run(Shop.java:14) queries for each item.",
                                         "Shop.query(Shop.java:11) runs select grams from jar where id = ?",
                                         "Read the data of all items with one query before the loop, by a join or a list of keys."));
+    }
+
+    @Test
+    void anUntestedReadIsNamedWithItsStatementAndItsWay() throws Exception {
+        String source = SHOP.formatted("""
+                interface Shelves { int sizeOf(int id); } Shelves all;
+                int size(int id) { return all.sizeOf(id); }
+                void run(List<Integer> ids) {}
+                void list(List<Integer> ids) { [[|for (int id : ids) size(id);]] }
+                """);
+        Side base = run(source, "$1");
+
+        assertThat(comparison(base, run(source, "$2"), List.of()).find(List.of(), base::code, false))
+                .singleElement()
+                .satisfies(found -> assertThat(String.join("\n", QuerySections.sentences(found.waste())))
+                        .startsWith("""
+                                Possible N+1 loop: Shop.list(Shop.java:17) may query for each item.
+                                Shop.size(Shop.java:15) calls Shop$Shelves.sizeOf, which runs select size from shelf \
+                                id = ?
+                                No test ran this read. The loop gets there through Shop.size. Postage cannot tell \
+                                whether each item gets as far as this read."""));
     }
 
     @ParameterizedTest
@@ -209,8 +249,11 @@ final class QueryComparisonTest {
 
     private static List<String> compare(Side base, Side now, List<ReadPath> seenAtBase) throws Exception {
         List<QueryFinding> found = comparison(base, now, seenAtBase).find(List.of(), base::code, false);
-        return QueryComparison.worthReporting(found, waste -> false).stream()
-                .map(each -> each.waste().line().line() + (each.fails() ? " fails" : " is advice"))
+        return found.stream()
+                .map(each -> each.waste().line().line() + " "
+                        + MARKS.get(each.waste().rule()))
+                .distinct()
+                .sorted()
                 .toList();
     }
 
@@ -220,7 +263,7 @@ final class QueryComparisonTest {
                 List.of(),
                 now.code(),
                 editsOf(base, now),
-                ItemCall.traces(ItemCalls.in(seenAtBase, new MainLoops(base.code()))));
+                ItemCall.traces(new ItemCalls(base.code().classes(), MAPPINGS, seenAtBase).all()));
     }
 
     @SuppressWarnings("unchecked") // the cases return consumers of their ids

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -15,6 +16,7 @@ public final class ControlFlow {
     private final Map<Integer, Set<Integer>> normal = new HashMap<>();
     private final Map<Integer, Set<Integer>> successors = new HashMap<>();
     private final Map<Integer, Set<Integer>> predecessors = new HashMap<>();
+    private Optional<List<NavigableSet<Integer>>> loops = Optional.empty();
 
     void add(int from, int to, boolean byException) {
         successors.computeIfAbsent(from, any -> new HashSet<>()).add(to);
@@ -24,8 +26,13 @@ public final class ControlFlow {
         }
     }
 
-    /** The instructions of each loop, starting with the innermost loops. */
+    /** The instructions of each loop, starting with the innermost loops. The caller must not change them. */
     public List<NavigableSet<Integer>> loops() {
+        loops = loops.or(() -> Optional.of(findLoops()));
+        return loops.get();
+    }
+
+    private List<NavigableSet<Integer>> findLoops() {
         return normal.keySet().stream()
                 .flatMap(from -> normal.get(from).stream().filter(to -> to <= from))
                 .distinct()

@@ -6,6 +6,7 @@ import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.SourceNames;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +148,13 @@ public final class MainCode {
         return has(type) && classes.get(type).mentions(text);
     }
 
+    /** Whether any of its classes {@link #mentions} one of these texts. */
+    public boolean mentionsAny(List<String> texts) {
+        return classes.values().stream()
+                .map(type -> new String(type.bytes(), StandardCharsets.ISO_8859_1))
+                .anyMatch(file -> texts.stream().anyMatch(file::contains));
+    }
+
     /** Those that a class declares; none if it is not the project's. */
     public List<Method> methodsOf(String type) {
         return !has(type)
@@ -161,14 +169,6 @@ public final class MainCode {
                                     owners.of(method.name, method.desc).split("\\.", 2)[0]))
                             .toList();
                 });
-    }
-
-    /** The methods of the classes that the other code lacks, or has in another version. */
-    public Stream<Method> methodsNotIn(MainCode other) {
-        return classes.keySet().stream()
-                .filter(type -> !other.has(type)
-                        || !other.classes.get(type).hasContent(classes.get(type).bytes()))
-                .flatMap(type -> methodsOf(type).stream());
     }
 
     /** The methods of a {@link Method#family}. */

@@ -42,13 +42,18 @@ record Elements(ValueFlow flow, Predicate<AbstractInsnNode> givesConstants) {
      * @param flattened whether the elements are those after any {@code flatMap}
      */
     Origin originOf(Set<AbstractInsnNode> sources, boolean flattened) {
-        return ValueFlow.closure(
-                        sources, value -> isView(value, flattened) ? flow.operand(value, 0).stream() : Stream.empty())
-                .stream()
-                .filter(value -> !isView(value, flattened))
+        return rootsOf(sources, flattened)
                 .map(this::origin)
                 .max(Comparator.naturalOrder())
                 .orElse(Origin.DATA);
+    }
+
+    /** What has produced the elements, before any iterator, stream or copy. */
+    Stream<AbstractInsnNode> rootsOf(Set<AbstractInsnNode> sources, boolean flattened) {
+        return ValueFlow.closure(
+                        sources, value -> isView(value, flattened) ? flow.operand(value, 0).stream() : Stream.empty())
+                .stream()
+                .filter(value -> !isView(value, flattened));
     }
 
     private boolean isView(AbstractInsnNode value, boolean flattened) {

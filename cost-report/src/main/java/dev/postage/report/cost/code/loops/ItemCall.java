@@ -2,19 +2,37 @@ package dev.postage.report.cost.code.loops;
 
 import dev.postage.report.cost.lines.LineCost;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * A use of a database or server that a loop of the main code repeats for each item.
+ * A use of a database or server that a loop of the main code may repeat for each item.
  *
+ * @param certain whether it is of its kind, and is made for each item. No if it only matters to {@link LoopHistory}
+ * @param tested whether a test has made it in that loop
+ * @param home the method with the loop, by a name that is the same at every commit
  * @param lines the calls from the one in the loop to the one that reads or writes; at least one
- * @param statements the SQL that it was seen to run
  * @param callee the method that the last line calls, such as {@code OrderRepository.findById}
+ * @param subject tells it from the other uses in that loop, at any commit
+ * @param statements the SQL that it was seen to run, or else that of its declaration
+ * @param generatedFrom the interface from which one of these methods was generated, as {@code OrderMapper.toView}
  */
 public record ItemCall(
-        Kind kind, LineCost loop, List<LineCost> lines, SortedSet<String> statements, String callee, Clues clues) {
+        Kind kind,
+        Answer certain,
+        boolean tested,
+        String home,
+        LineCost loop,
+        List<LineCost> lines,
+        String callee,
+        String subject,
+        SortedSet<String> statements,
+        Optional<String> generatedFrom) {
+
+    /** The subject of a lazy load whose field the code does not show. */
+    static final String ANY_ASSOCIATION = "(an association)";
+
     /** What it does for each item. */
     public enum Kind {
         QUERY,
@@ -22,15 +40,6 @@ public record ItemCall(
         REQUEST,
         WRITE
     }
-
-    /**
-     * What the tests have shown about calls that the class files alone don't explain.
-     *
-     * @param family that of the method with the loop
-     * @param reading the callees outside the project that lead to the read
-     * @param iterating those that run a function for each item
-     */
-    record Clues(String family, Set<String> reading, Set<String> iterating) {}
 
     public boolean reads() {
         return kind != Kind.WRITE;
@@ -41,21 +50,22 @@ public record ItemCall(
         return lines.get(lines.size() - 1);
     }
 
-    /** The name of the method with its loop, without the numbers that a compiler gives. */
-    public String home() {
-        return clues.family;
+    /** Whether the project itself declares the callee, as a repository or a mapper does. */
+    public boolean isDeclaredByProject() {
+        return subject.equals(callee);
     }
 
-    /** What it reads: its statements, or else its callee. */
-    public List<String> subjects() {
-        return statements.isEmpty() ? List.of(callee) : List.copyOf(statements);
+    /** What a later comparison knows it by. */
+    public String trace() {
+        return home + " " + subject;
     }
 
-    /** The home and the subjects of each one that reads. A later comparison knows them by these. */
+    /** The traces of those that read, and the statements that tests have seen them run. */
     public static List<String> traces(List<ItemCall> calls) {
         return calls.stream()
                 .filter(ItemCall::reads)
-                .flatMap(call -> Stream.concat(Stream.of(call.home()), call.subjects().stream()))
+                .flatMap(call -> Stream.concat(
+                        Stream.of(call.trace()), call.statements.stream().filter(any -> call.tested)))
                 .toList();
     }
 }

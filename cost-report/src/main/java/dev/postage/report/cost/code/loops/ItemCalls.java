@@ -1,212 +1,175 @@
 package dev.postage.report.cost.code.loops;
 
 import dev.postage.agent.counts.ReadPath;
+import dev.postage.agent.probe.sql.SqlNormalizer;
 import dev.postage.report.cost.code.classes.MainCode;
-import dev.postage.report.cost.code.classes.ValueFlow;
 import dev.postage.report.cost.lines.LineCost;
-import dev.postage.report.runs.Items;
 import dev.postage.report.runs.SourceNames;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
 
-/** Finds the loops over items on the call paths that the agent has recorded. Not thread-safe. */
+/**
+ * Lists what the loops of a commit read and write for each item. The class files show the loops and the calls. Tests
+ * add evidence of what a call does, and the calls that go through libraries.
+ */
 public final class ItemCalls {
-    private static final Pattern MEMOISING = Pattern.compile("kotlin\\.\\w*Lazy.*|com\\.google\\..*Memoizing.*"
-            + "|org\\.springframework\\..*(SingletonSupplier|\\.Lazy)#.*");
-    /** The agent counts these before the callee has a frame. */
-    private static final String COUNTED_BY_CALLER = "execute.*|send.*";
+    /** Without any of these, or a test's read, there is nothing to find. */
+    private static final List<String> LIBRARIES = List.of(
+            "java/sql/",
+            "/persistence/",
+            "org/hibernate/",
+            "springframework/data/",
+            "springframework/jdbc/",
+            "springframework/web/",
+            "ibatis",
+            "baomidou",
+            "org/jdbi/",
+            "org/jooq/",
+            "HttpClient",
+            "okhttp3/",
+            "feign/",
+            "/GET;");
 
-    private final MainCode code;
-    private final MainLoops allLoops;
-    private final ReadKinds kinds;
-    private final LoopItems items;
+    private final MainLoops loops;
+    private final Sightings sightings;
+    private final Set<String> readingCallees = new HashSet<>();
+    private final Set<String> loopingCallees = new HashSet<>();
+    private final List<ItemCall> all;
 
-    private record Passed(MainCode.Method method, InvokeDynamicInsnNode function, MethodInsnNode consumer) {}
-
-    private ItemCalls(MainLoops loops) {
-        this.code = loops.code();
-        this.allLoops = loops;
-        this.kinds = new ReadKinds(loops, new DatabaseCalls(code));
-        this.items = new LoopItems(loops);
+    /** @param paths those that the tests of this commit have recorded */
+    public ItemCalls(MainCode code, DataMappings mappings, Collection<ReadPath> paths) {
+        this(code, mappings, paths, Optional.empty());
     }
 
-    /** Each call once for each loop around it, with the inner loops first. */
-    public static List<ItemCall> in(Collection<ReadPath> paths, MainLoops loops) {
-        ItemCalls search = new ItemCalls(loops);
-        Map<List<Object>, ItemCall> all = new LinkedHashMap<>();
-        paths.stream()
-                // a statement says most about the call that runs it
-                .sorted(Comparator.comparing(ReadPath::kind).thenComparing(ReadPath::line))
-                .flatMap(path -> search.on(path).stream())
-                .forEach(call -> all.computeIfAbsent(
-                                List.of(call.reads(), call.loop(), call.lines(), call.callee()), any -> call)
-                        .statements()
-                        .addAll(call.statements()));
-        return List.copyOf(all.values());
+    private ItemCalls(MainCode code, DataMappings mappings, Collection<ReadPath> paths, Optional<ItemCalls> tested) {
+        this.loops = new MainLoops(code);
+        this.sightings = new Sightings(loops);
+        tested.ifPresent(other -> {
+            readingCallees.addAll(other.readingCallees);
+            loopingCallees.addAll(other.loopingCallees);
+        });
+        boolean usesData = !paths.isEmpty() || !readingCallees.isEmpty() || mayUseData(code, mappings);
+        this.all = usesData ? search(mappings, paths) : List.of();
     }
 
-    /** The lines of the main code on a path, the outermost first. */
-    public static List<LineCost> linesOf(ReadPath path, MainLoops loops) {
-        return placesOf(new ItemCalls(loops).framesOf(path));
+    /** A quick test that spares most libraries the search. */
+    public static boolean mayUseData(MainCode code, DataMappings mappings) {
+        return !mappings.statements().isEmpty() || code.mentionsAny(LIBRARIES);
     }
 
-    private static List<LineCost> placesOf(List<PathFrame> frames) {
-        return frames.stream()
-                .flatMap(frame -> frame.call().map(frame.method()::placeOf).stream())
+    /** Each use once for each loop around it. Those that tests have made come first, and inner loops before outer ones. */
+    public List<ItemCall> all() {
+        return all;
+    }
+
+    /** The same for the class files alone, of any commit, with what this commit's tests have shown about libraries. */
+    public List<ItemCall> allIn(MainCode code, DataMappings mappings) {
+        return new ItemCalls(code, mappings, List.of(), Optional.of(this)).all;
+    }
+
+    /** Leaves out each outer loop around the same read, which adds nothing until the inner one is fixed. */
+    public static List<ItemCall> innermost(List<ItemCall> calls) {
+        Set<List<Object>> seen = new HashSet<>();
+        List<ItemCall> first = calls.stream()
+                .filter(call -> seen.add(List.of(call.lines(), call.subject(), call.reads())))
+                .toList();
+        return first.stream()
+                .filter(call -> IntStream.range(1, call.lines().size())
+                        .mapToObj(
+                                from -> call.lines().subList(from, call.lines().size()))
+                        .noneMatch(rest -> seen.contains(List.of(rest, call.subject(), call.reads()))))
                 .toList();
     }
 
-    private List<ItemCall> on(ReadPath path) {
-        List<PathFrame> frames = framesOf(path);
-        if (frames.isEmpty() || frames.get(frames.size() - 1).call().isEmpty()) {
-            return List.of();
-        }
-        PathFrame last = frames.get(frames.size() - 1);
-        MainCode.Target callee = kinds.calleeOf(last);
-        Optional<ItemCall.Kind> kind = kinds.kindOf(path, last, callee);
-        List<ItemCall> found = new ArrayList<>();
-        for (int i = frames.size() - 1; i >= 0 && kind.isPresent() && !isOccasional(frames.get(i)); i--) {
-            List<PathFrame> inside = frames.subList(i, frames.size());
-            for (PathLoop loop : loopsAt(frames, i, kind.get())) {
-                if (kind.get() == ItemCall.Kind.LAZY_ASSOCIATION
-                        ? items.loadsForItem(inside, loop)
-                        : !items.dispatches(inside, loop)) {
-                    found.add(describe(kind.get(), path, loop, inside, callee));
+    /** The lines of the main code on a recorded path, the outermost first. */
+    public List<LineCost> linesOf(ReadPath path) {
+        return placesOf(sightings.sitesOf(path));
+    }
+
+    private List<ItemCall> search(DataMappings mappings, Collection<ReadPath> paths) {
+        ChainSearch search = new ChainSearch(loops.code(), new Reads(loops, mappings, readingCallees));
+        List<CallChain> chains = search.search(paths, sightings);
+        sightings.looping.forEach(call -> loopingCallees.add(nameOf(call)));
+        Set<AbstractInsnNode> reading = chains.stream()
+                .filter(chain -> chain.access().kind() != ItemCall.Kind.WRITE)
+                .map(chain -> chain.head().at())
+                .collect(Collectors.toSet());
+        // a stream is run by the same few methods wherever it is, so only the function tells what they repeat
+        ItemLoops items = new ItemLoops(
+                loops,
+                call -> sightings.looping.contains(call)
+                        || (loopingCallees.contains(nameOf(call))
+                                && !nameOf(call).startsWith("java/")),
+                reading);
+        Map<List<Object>, ItemCall> found = new LinkedHashMap<>();
+        for (CallChain chain : chains) {
+            for (ItemLoops.Loop loop : items.around(chain.head())) {
+                Answer repeats = items.repeats(chain, loop);
+                if (repeats.possible()) {
+                    ItemCall call = describe(chain, loop, Reads.of(chain).and(repeats));
+                    found.merge(List.of(loop.at(), call.subject(), call.reads()), call, ItemCalls::moreCertain);
                 }
             }
         }
-        return found;
+        return List.copyOf(found.values());
     }
 
-    /** Frames that the class files don't have, such as those that a weaver has added, are left out. */
-    private List<PathFrame> framesOf(ReadPath path) {
-        return path.steps().stream()
-                .flatMap(step -> code.methodsOf(step.className().replace('.', '/')).stream()
-                        .filter(method -> method.node().name.equals(step.method()))
-                        .flatMap(method -> step.line() == 0
-                                ? Stream.of(new PathFrame(step, method, Optional.empty()))
-                                : callsAt(step, method))
-                        .limit(1))
-                .toList();
+    private static String nameOf(AbstractInsnNode call) {
+        return MainCode.Target.of(call).map(MainCode.Target::qualifiedName).orElse("");
     }
 
-    /** A stack trace hides the class of a lambda, so the next frame of a function's call has another name. */
-    private Stream<PathFrame> callsAt(ReadPath.Step step, MainCode.Method method) {
-        List<MethodInsnNode> calls = Stream.of(method.node().instructions.toArray())
-                .filter(each ->
-                        each instanceof MethodInsnNode && ValueFlow.siteOf(each).line() == step.line())
-                .map(MethodInsnNode.class::cast)
-                .toList();
-        List<MethodInsnNode> named = calls.stream()
-                .filter(call -> step.callee().isEmpty()
-                        ? call.name.matches(COUNTED_BY_CALLER)
-                        : step.callee().endsWith("#" + call.name))
-                .toList();
-        return (named.isEmpty()
-                        ? calls.stream().filter(call -> call.itf && !call.owner.matches("java/util/\\w*"))
-                        : named.stream())
-                // a line can have a loop, and make the same call inside and outside it
-                .sorted(Comparator.comparing(
-                                (MethodInsnNode call) -> !step.callee().startsWith(call.owner.replace('/', '.') + "#"))
-                        .thenComparing(call -> !allLoops.of(method).around(call).isEmpty()))
-                .map(call -> new PathFrame(step, method, Optional.of(call)));
+    private static ItemCall moreCertain(ItemCall first, ItemCall other) {
+        return other.certain().equals(Answer.YES) && !first.certain().equals(Answer.YES) ? other : first;
     }
 
-    private boolean isOccasional(PathFrame frame) {
-        return MEMOISING.matcher(frame.step().callee()).matches()
-                || frame.call()
-                        .filter(allLoops.of(frame.method())::isOccasional)
-                        .isPresent();
-    }
-
-    /**
-     * The loops by which a frame repeats the rest of its path: that of the library which it calls, and then its own.
-     */
-    private List<PathLoop> loopsAt(List<PathFrame> frames, int index, ItemCall.Kind kind) {
-        PathFrame frame = frames.get(index);
-        Loops loops = allLoops.of(frame.method());
-        List<PathLoop> found = new ArrayList<>();
-        if (!frame.step().looped().isEmpty()) {
-            boolean loading = kind == ItemCall.Kind.LAZY_ASSOCIATION && index == frames.size() - 1;
-            List<Passed> passed =
-                    loading ? List.of() : passed(frames, index, frame.step().looped());
-            found.addAll(toItems(passed));
-            frame.call()
-                    .filter(call -> passed.isEmpty() && loops.iteratesItems(call, loading))
-                    .ifPresent(call -> found.add(new PathLoop(frame.method(), call, Optional.empty())));
+    private ItemCall describe(CallChain chain, ItemLoops.Loop loop, Answer certain) {
+        Access access = chain.access();
+        SortedSet<String> statements = new TreeSet<>(chain.statements());
+        if (statements.isEmpty() && !access.statement().isEmpty()) {
+            statements.add(SqlNormalizer.normalize(access.statement().replaceAll("[#$]\\{[^}]*}", "?")));
         }
-        for (Loops.Loop loop : frame.call().map(loops::around).orElse(List.of())) {
-            // a helper's loop belongs to whoever has passed it the function
-            List<Passed> passed = passed(frames, index, frame.step().callee()).stream()
-                    .filter(each -> code.has(each.consumer.owner)
-                            && frames.stream()
-                                    .limit(index)
-                                    .anyMatch(outer -> outer.call().equals(Optional.of(each.consumer))))
-                    .toList();
-            found.addAll(
-                    passed.isEmpty()
-                            ? List.of(new PathLoop(frame.method(), loop.start(), Optional.of(loop.item())))
-                            : toItems(passed));
-        }
-        return found;
-    }
-
-    /** Where a function is given to a loop or to a call on the path. A lambda may come from any method of its class. */
-    private List<Passed> passed(List<PathFrame> frames, int index, String function) {
-        Stream<MainCode.Method> creators = function.contains("lambda")
-                ? code.methodsOf(function.substring(0, function.indexOf('#')).replace('.', '/')).stream()
-                : IntStream.rangeClosed(0, index)
-                        .mapToObj(back -> frames.get(index - back).method());
-        return creators.flatMap(method -> method.functionsNamed(function)
-                        .flatMap(each -> allLoops.of(method).consumerOf(each).stream()
-                                .map(consumer -> new Passed(method, (InvokeDynamicInsnNode) each, consumer))))
-                .filter(each -> LoopedReads.iterates(each.consumer)
-                        || frames.stream().anyMatch(frame -> frame.call().equals(Optional.of(each.consumer))))
-                .toList();
-    }
-
-    private List<PathLoop> toItems(List<Passed> passed) {
-        return passed.stream()
-                .filter(each -> allLoops.appliesToItems(each.method, each.function, each.consumer))
-                .map(each -> new PathLoop(each.method, each.consumer, Optional.empty()))
-                .limit(1)
-                .toList();
-    }
-
-    private ItemCall describe(
-            ItemCall.Kind kind, ReadPath path, PathLoop loop, List<PathFrame> inside, MainCode.Target callee) {
-        Set<String> reading = Stream.concat(
-                        inside.stream().flatMap(frame -> frame.call().flatMap(MainCode.Target::of).stream()),
-                        Stream.of(callee))
-                .filter(target -> !target.owner().matches(ReadKinds.LANGUAGE)
-                        && (target.equals(callee) ? code.implementations(target).isEmpty() : !code.has(target.owner())))
-                .map(MainCode.Target::qualifiedName)
-                .collect(Collectors.toSet());
-        Set<String> iterating = loop.item().isPresent()
-                ? Set.of()
-                : Set.of(MainCode.Target.of(loop.at()).orElseThrow().qualifiedName());
+        MainCode.Method home = chain.head().method();
         return new ItemCall(
-                kind,
-                loop.method().placeOf(loop.at()),
-                placesOf(inside),
-                new TreeSet<>(
-                        path.statement().isEmpty()
-                                ? Set.of()
-                                : Set.of(Items.redact("sql.statements", path.statement()))),
-                SourceNames.withoutPackage(callee.owner().replace('/', '.')) + "." + callee.name(),
-                new ItemCall.Clues(loop.method().family(), reading, iterating));
+                access.kind(),
+                certain,
+                chain.unseen() == 0,
+                home.family(),
+                home.placeOf(loop.at()),
+                placesOf(chain.sites()),
+                access.callee(),
+                chain.subject(),
+                statements,
+                chain.sites().stream().flatMap(site -> mapperOf(site.method())).findFirst());
+    }
+
+    /** MapStruct generates a class from an interface, and may add helpers that the interface lacks. */
+    private Stream<String> mapperOf(MainCode.Method method) {
+        return loops.code().index().parentsOf(method.type().name).stream()
+                .filter(parent -> loops.code().mentions(parent, "org/mapstruct/Mapper;"))
+                .map(parent -> SourceNames.withoutPackage(parent.replace('/', '.'))
+                        + (loops.code().methodsOf(parent).stream()
+                                        .anyMatch(
+                                                declared -> declared.node().name.equals(method.owner()))
+                                ? "." + method.owner()
+                                : ""));
+    }
+
+    private static List<LineCost> placesOf(List<Site> sites) {
+        return sites.stream()
+                .filter(site -> (site.method().node().access & Opcodes.ACC_BRIDGE) == 0 || sites.size() == 1)
+                .map(site -> site.method().placeOf(site.at()))
+                .toList();
     }
 }

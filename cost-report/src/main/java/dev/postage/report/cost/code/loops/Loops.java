@@ -2,15 +2,20 @@ package dev.postage.report.cost.code.loops;
 
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.code.classes.ValueFlow;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -27,10 +32,14 @@ public final class Loops {
     private static final String CURSOR = ".*(Iterator|Enumeration|ResultSet|RowSet|Cursor)";
     private static final String WORK_LIST = "java/util/(\\w*Deque|Queue|Stack|LinkedList)";
 
+    private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
+
     final ValueFlow flow;
     private final Elements elements;
     private final Predicate<String> isEnum;
     private final List<NavigableSet<Integer>> bodies;
+    private final Map<AbstractInsnNode, List<AbstractInsnNode>> setters = new HashMap<>();
+    private final Map<AbstractInsnNode, Boolean> occasional = new HashMap<>();
 
     /**
      * A loop over items.
@@ -49,6 +58,10 @@ public final class Loops {
         this.elements = new Elements(flow, isConstant);
         this.isEnum = isEnum;
         this.bodies = flow.paths().loops();
+        flow.where(each -> each.getOpcode() == Opcodes.AASTORE || calls(each, ".*", "<init>|set.*|append|put|add.*"))
+                .forEach(setter -> flow.operand(setter, 0)
+                        .forEach(value -> setters.computeIfAbsent(value, any -> new ArrayList<>())
+                                .add(setter)));
     }
 
     /** Whether a call in these methods is repeated, but only for each page, chunk or attempt. */
@@ -118,10 +131,20 @@ public final class Loops {
                 each -> each.getOpcode() != Opcodes.NOP && body.contains(flow.indexOf(each));
         return in(body).filter(each -> isIndexed(each)
                 ? flow.operand(each, 1).stream()
-                        .anyMatch(index -> isStep(index) && inside.test(index) && isOwn(index, body))
+                                .anyMatch(index -> isStep(index) && inside.test(index) && isOwn(index, body))
+                        && isBounded(each, body)
                 : advances(each)
                         && isOwn(each, body)
                         && flow.operand(each, 0).stream().noneMatch(inside));
+    }
+
+    /** Unlike a client's {@code getPage(int)}, a collection's method has a loop that ends at that collection's size. */
+    private boolean isBounded(AbstractInsnNode get, NavigableSet<Integer> body) {
+        return !(get instanceof MethodInsnNode call)
+                || call.owner.startsWith("java/")
+                || flow.code().subList(0, body.last()).stream()
+                        .anyMatch(each -> calls(each, ".*", "size|length|getLength")
+                                && ((MethodInsnNode) each).owner.equals(call.owner));
     }
 
     private boolean isOwn(AbstractInsnNode each, NavigableSet<Integer> body) {
@@ -152,9 +175,9 @@ public final class Loops {
                 .where(each -> each.getOpcode() == Opcodes.CHECKCAST
                         && flow.operand(each, 0).equals(Set.of(item)))
                 .stream()
-                .map(cast -> ((TypeInsnNode) cast).desc)
+                .map(Loops::typeName)
                 .findFirst()
-                .orElse("");
+                .orElse(typeName(item));
     }
 
     private boolean isData(AbstractInsnNode user, String type) {
@@ -194,14 +217,21 @@ public final class Loops {
                 : isData(origin, elementOf(function));
     }
 
-    /**
-     * The same for a call whose function is unknown.
-     *
-     * @param loading whether the function loads a lazy collection, which may be the element or come from a {@code
-     *     flatMap}
-     */
-    boolean iteratesItems(AbstractInsnNode call, boolean loading) {
-        return isData(elements.originOf(flow.operand(call, 0), !loading), "");
+    /** The same for a call whose function is unknown. It may load a lazy collection that comes from a {@code flatMap}. */
+    boolean iteratesItems(AbstractInsnNode call) {
+        return isData(elements.originOf(flow.operand(call, 0), false), "");
+    }
+
+    /** What gives the elements that an instruction gets, or that it runs a function for. */
+    Set<AbstractInsnNode> originsOf(AbstractInsnNode user) {
+        return elements.rootsOf(flow.operand(user, 0), true).collect(Collectors.toSet());
+    }
+
+    /** The internal name of the type that an instruction creates, casts to, returns or stands for; empty for others. */
+    static String typeName(AbstractInsnNode value) {
+        return value instanceof MethodInsnNode call
+                ? Type.getReturnType(call.desc).getInternalName()
+                : value instanceof TypeInsnNode type ? type.desc : "";
     }
 
     /** A map's values may be lists, but each has a key, so only a lone parameter counts. */
@@ -223,11 +253,11 @@ public final class Loops {
                 .findFirst()
                 .map(NavigableSet::first)
                 .orElse(0);
-        return new Guards(flow, call, start).makeOccasional();
+        return occasional.computeIfAbsent(call, any -> new Guards(flow, call, start).makeOccasional());
     }
 
     /**
-     * Whether any of these values was computed from one of the sources, or was passed one by a call such as a setter.
+     * Whether any of these values was computed from one of the sources, or was passed one by a setter, or as an element of an array.
      */
     boolean dependsOn(Collection<AbstractInsnNode> values, Set<AbstractInsnNode> sources) {
         Set<AbstractInsnNode> origins = new HashSet<>(sources);
@@ -235,11 +265,11 @@ public final class Loops {
         sources.stream()
                 .filter(each -> each instanceof MethodInsnNode call && call.desc.equals("()Z"))
                 .forEach(next -> origins.addAll(flow.operand(next, 0)));
-        Function<AbstractInsnNode, Stream<AbstractInsnNode>> setters = value -> flow.code().stream()
-                .filter(each -> calls(each, ".*", "<init>|set.*|append|put|add.*")
-                        && flow.operand(each, 0).contains(value));
         return !Collections.disjoint(
-                origins, ValueFlow.closure(values, value -> Stream.concat(flow.inputs(value), setters.apply(value))));
+                origins,
+                ValueFlow.closure(
+                        values,
+                        value -> Stream.concat(flow.inputs(value), setters.getOrDefault(value, List.of()).stream())));
     }
 
     private Stream<AbstractInsnNode> in(NavigableSet<Integer> body) {
@@ -247,6 +277,11 @@ public final class Loops {
     }
 
     static boolean calls(AbstractInsnNode each, String owner, String name) {
-        return each instanceof MethodInsnNode call && call.name.matches(name) && call.owner.matches(owner);
+        return each instanceof MethodInsnNode call && matches(call.name, name) && matches(call.owner, owner);
+    }
+
+    /** As {@link String#matches}, for one of a few patterns. Compiling them took most of the time. */
+    static boolean matches(String text, String pattern) {
+        return PATTERNS.computeIfAbsent(pattern, Pattern::compile).matcher(text).matches();
     }
 }

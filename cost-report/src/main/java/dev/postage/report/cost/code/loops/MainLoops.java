@@ -16,13 +16,12 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** The {@link Loops} of each method in a commit's main code, which it analyses on demand. Not thread-safe. */
-public final class MainLoops {
+final class MainLoops {
     private final MainCode code;
     private final Map<MethodNode, Loops> loops = new HashMap<>();
     private final Map<AbstractInsnNode, Boolean> constants = new HashMap<>();
 
-    /** Analyses nothing yet. */
-    public MainLoops(MainCode code) {
+    MainLoops(MainCode code) {
         this.code = code;
     }
 

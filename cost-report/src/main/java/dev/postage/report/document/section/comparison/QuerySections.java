@@ -11,6 +11,7 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.table.ItemTables;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ public final class QuerySections {
                                 "finding",
                                 failing.get(false).stream()
                                         .map(QuerySections::headline)
+                                        .distinct()
                                         .toList());
         return List.of(
                 list(failing.get(true)).toSection("Reads that grow with the data", Tone.BAD, Prominence.OPENING),
@@ -43,35 +45,50 @@ public final class QuerySections {
     /** What a project has, the reads first. */
     public static Section existing(List<Waste> advice, int most, String title) {
         List<Waste> all = advice.stream().filter(ItemWaste::isOne).toList();
-        Content content = list(all.stream().limit(most).toList());
-        if (all.size() > most) {
-            content.paragraph(Content.andMore(all.size() - most, "loop"));
+        List<String> loops =
+                all.stream().map(waste -> waste.line().position()).distinct().toList();
+        Content content = list(all.stream()
+                .filter(waste -> loops.indexOf(waste.line().position()) < most)
+                .toList());
+        if (loops.size() > most) {
+            content.paragraph(Content.andMore(loops.size() - most, "loop"));
         }
         return content.toUntitledSection(title, Prominence.LEAD);
     }
 
+    /** Each loop once, with all its reads. Those that need the same remedy share it. */
     private static Content list(List<Waste> findings) {
-        return new Content()
-                .series(
-                        "finding",
-                        findings,
-                        waste -> new Content()
-                                .add(new Block.Paragraph(headline(waste)))
-                                .indented(new Content()
-                                        .add(new Block.Paragraph(call(waste)))
-                                        .paragraph(waste.remedy())));
+        Map<String, List<Waste>> loops = findings.stream()
+                .collect(Collectors.groupingBy(
+                        waste -> waste.rule() + waste.line().position(), LinkedHashMap::new, Collectors.toList()));
+        return new Content().series("finding", List.copyOf(loops.values()), reads -> {
+            Content details = new Content();
+            for (int i = 0; i < reads.size(); i++) {
+                details.add(new Block.Paragraph(call(reads.get(i))));
+                String remedy = reads.get(i).remedy();
+                if (i + 1 == reads.size() || !reads.get(i + 1).remedy().equals(remedy)) {
+                    details.paragraph(remedy);
+                }
+            }
+            return new Content()
+                    .add(new Block.Paragraph(headline(reads.get(0))))
+                    .indented(details);
+        });
     }
 
     private static Text headline(Waste waste) {
-        return Text.of(waste.rule().equals(ItemWaste.READ) ? "N+1 loop: " : "")
+        String kind = waste.rule().equals(ItemWaste.POSSIBLE_READ) ? "Possible N+1 loop: " : "";
+        return Text.of(waste.rule().equals(ItemWaste.READ) ? "N+1 loop: " : kind)
                 .then(Text.code(waste.line().position()))
                 .then(" " + waste.line().description() + ".");
     }
 
     private static Text call(Waste waste) {
         String[] action = waste.payer().description().split(" ", 2);
+        String[] parts = action[action.length - 1].split(ItemWaste.RUNS, 2);
         Text place = ItemWaste.isOne(waste) ? Text.code(waste.payer().position()) : Text.of("It");
-        return place.then(" " + action[0] + " ").then(Text.code(ItemTables.shortened(action[action.length - 1])));
+        Text text = place.then(" " + action[0] + " ").then(Text.code(ItemTables.shortened(parts[0])));
+        return parts.length == 1 ? text : text.then(ItemWaste.RUNS).then(Text.code(ItemTables.shortened(parts[1])));
     }
 
     /** The same three lines as plain text, which must be escaped before it is printed. */

@@ -41,13 +41,18 @@ record QueryView(ReportDocument report) implements FindingView {
         return QueryFinding.in(report).stream()
                 .filter(failing ? QueryFinding::fails : QueryFinding::readsMore)
                 .findAny()
-                .map(any -> failing ? "A read grows with the data" : "A query reads more rows");
+                .map(query -> failing
+                        ? "A read grows with the data"
+                        : ItemWaste.isOne(query.waste()) ? "A read may grow with the data" : "A query reads more rows");
     }
 
     @Override
     public List<String> counts() {
-        return Stream.concat(
-                        count(ItemWaste.READ, "new N+1 read"), count(QueryFinding.LOST_CONDITION, "lost condition"))
+        return Stream.of(
+                        count(ItemWaste.READ, "new N+1 read"),
+                        count(ItemWaste.POSSIBLE_READ, "possible N+1 read"),
+                        count(QueryFinding.LOST_CONDITION, "lost condition"))
+                .flatMap(each -> each)
                 .toList();
     }
 

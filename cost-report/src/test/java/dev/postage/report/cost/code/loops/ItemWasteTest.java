@@ -8,7 +8,7 @@ import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.runs.Counts;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,9 +68,19 @@ final class ItemWasteTest {
     }
 
     private static Waste advice(ItemCall.Kind kind, String... statements) {
-        ItemCall.Clues clues = new ItemCall.Clues("shop.Orders#list", Set.of(), Set.of());
-        return ItemWaste.of(new ItemCall(
-                kind, LOOP, List.of(LOOP, READER), new TreeSet<>(List.of(statements)), "Store.get", clues));
+        SortedSet<String> seen = new TreeSet<>(List.of(statements));
+        ItemCall call = new ItemCall(
+                kind,
+                Answer.YES,
+                true,
+                "shop.Orders#list",
+                LOOP,
+                List.of(LOOP, READER),
+                "Store.get",
+                "",
+                seen,
+                Optional.empty());
+        return ItemWaste.of(call, Answer.YES);
     }
 
     private static LineCost line(String className, String method, int number) {

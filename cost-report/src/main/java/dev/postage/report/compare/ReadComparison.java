@@ -1,0 +1,81 @@
+package dev.postage.report.compare;
+
+import dev.postage.report.compare.builds.Checkout;
+import dev.postage.report.compare.builds.CommitOptions;
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.methods.QueryComparison;
+import dev.postage.report.compare.methods.QueryComparison.Code;
+import dev.postage.report.compare.sides.Findings;
+import dev.postage.report.compare.suites.CountedSuites;
+import dev.postage.report.compare.suites.SavedSuites;
+import dev.postage.report.cost.code.changes.BuiltCode;
+import dev.postage.report.cost.code.changes.Edits;
+import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.MainCode;
+import dev.postage.report.cost.code.loops.ItemCalls;
+import dev.postage.report.document.QueryFinding;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.SourceFiles;
+import dev.postage.report.measure.WasteSearch;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Has a {@link QueryComparison} judge how two commits read their data. */
+record ReadComparison(Checkout checkout, Commit base, Commit now, CommitOptions options) {
+    /** Adds what the class files and the tests show to the findings. */
+    void compare(CountedSuites suites, SavedSuites before, Edits edits, Findings findings)
+            throws LaunchException, IOException, InterruptedException {
+        if (!suites.reads().complete()) {
+            findings.notes()
+                    .add("NOT CHECKED: the tests read on more call paths than Postage records,"
+                            + " so it may have missed a read for each item.");
+        }
+        QueryComparison comparison = new QueryComparison(
+                suites.reads().paths(),
+                suites.suites().values().stream()
+                        .flatMap(suite -> suite.tests().stream())
+                        .toList(),
+                codeOf(now, suites.classes()),
+                edits,
+                before.itemReads());
+        findings.addAll(unsilenced(comparison.find(
+                findings.merged().suites(), () -> codeOf(base, checkout.mainCode(base)), options.strict())));
+    }
+
+    /** What the class files alone show, for a project whose tests cannot be counted. */
+    List<QueryFinding> withoutTests() throws LaunchException, IOException, InterruptedException {
+        Map<String, List<CompiledClass>> later = checkout.mainCode(now);
+        Code code = codeOf(now, later);
+        if (!ItemCalls.mayUseData(code.classes(), code.mappings())) {
+            return List.of();
+        }
+        Map<String, List<CompiledClass>> earlier = checkout.mainCode(base);
+        // a module that did not compile would make all its loops look new
+        if (!checkout.isCompiled(base)) {
+            return List.of();
+        }
+        Edits edits = BuiltCode.of(earlier).editsIn(later);
+        return unsilenced(new QueryComparison(List.of(), List.of(), code, edits, List.of())
+                .find(List.of(), () -> codeOf(base, earlier), options.strict()));
+    }
+
+    private Code codeOf(Commit commit, Map<String, List<CompiledClass>> classes)
+            throws LaunchException, IOException, InterruptedException {
+        return new Code(MainCode.of(classes), checkout.mappings(commit));
+    }
+
+    private List<QueryFinding> unsilenced(List<QueryFinding> found)
+            throws LaunchException, IOException, InterruptedException {
+        if (found.isEmpty()) {
+            return found;
+        }
+        SourceFiles sources = new SourceFiles(checkout.modules(now).get(0).folder(), Map.of());
+        WasteSearch search = new WasteSearch(new ClassFiles(List.of()), sources);
+        return found.stream()
+                .filter(each -> !search.isMarked(each.waste())
+                        && options.noAdvice().stream().noneMatch(each.waste()::isAt))
+                .toList();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.postage.report.cost.code.loops;
+
+import java.util.Optional;
+
+/**
+ * Yes, no or unknown.
+ *
+ * @param possible false for no
+ * @param doubt what is unknown; it continues "Postage cannot tell"
+ */
+public record Answer(boolean possible, Optional<String> doubt) {
+    public static final Answer YES = new Answer(true, Optional.empty());
+    public static final Answer NO = new Answer(false, Optional.empty());
+
+    /** @param doubt such as "whether it reads" */
+    public static Answer unknown(String doubt) {
+        return new Answer(true, Optional.of(doubt));
+    }
+
+    /** Yes if both are, no if either is, and otherwise the first doubt. */
+    public Answer and(Answer other) {
+        return equals(YES) || other.equals(NO) ? other : this;
+    }
+}

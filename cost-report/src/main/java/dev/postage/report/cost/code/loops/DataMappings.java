@@ -1,0 +1,46 @@
+package dev.postage.report.cost.code.loops;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a project's main resources declare about its use of a database.
+ *
+ * @param statements those of MyBatis's mapper files, by {@code package/Mapper#method}. Each starts with its tag
+ * @param loadsInBatches whether Hibernate is told to load all associations for many owners at once
+ */
+public record DataMappings(Map<String, String> statements, boolean loadsInBatches) {
+    public static final DataMappings NONE = new DataMappings(Map.of(), false);
+
+    /** Matches the names of the files that {@link #in} needs. */
+    public static final String FILES = "*.{xml,properties,yml,yaml}";
+
+    private static final Pattern NAMESPACE = Pattern.compile("<mapper\\s+namespace\\s*=\\s*[\"']([^\"']+)");
+    private static final Pattern STATEMENT =
+            Pattern.compile("(?s)<(select|insert|update|delete)\\b[^>]*?\\sid\\s*=\\s*[\"']([^\"']+)[^>]*>(.*?)</\\1>");
+    private static final Pattern BATCH_SIZE =
+            Pattern.compile("(?m)^[^#\\n]*default.batch.fetch.size\\W+(value\\W+)?([2-9]|\\d\\d)");
+
+    /** Reads the texts of the files. */
+    public static DataMappings in(Collection<String> files) {
+        Map<String, String> statements = new HashMap<>();
+        for (String file : files) {
+            Matcher namespace = NAMESPACE.matcher(file);
+            if (namespace.find()) {
+                STATEMENT
+                        .matcher(file.replaceAll("(?s)<!--.*?-->", ""))
+                        .results()
+                        .forEach(found -> statements.put(
+                                namespace.group(1).replace('.', '/') + "#" + found.group(2),
+                                found.group(1) + " "
+                                        + found.group(3).replaceAll("<!\\[CDATA\\[|]]>|</?\\w[^>]*>", " ")));
+            }
+        }
+        return new DataMappings(
+                statements,
+                files.stream().anyMatch(file -> BATCH_SIZE.matcher(file).find()));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.postage.report.cost.code.loops;
+
+import dev.postage.report.cost.code.classes.MainCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Answers whether a read for each item is new, from what the class files of both commits show. */
+public final class LoopHistory {
+    /** A loop that gives each job its own transaction cannot read ahead, so it needs no such advice. */
+    public static final Answer JOB =
+            Answer.unknown("whether it can be avoided, because the loop already read and wrote for each item");
+
+    private final MainCode earlierCode;
+    private final MainCode laterCode;
+    private final Map<String, List<ItemCall>> before;
+    private final Map<String, List<ItemCall>> now;
+
+    /** Both lists come from {@link ItemCalls#allIn}. */
+    public LoopHistory(MainCode earlierCode, List<ItemCall> before, MainCode laterCode, List<ItemCall> now) {
+        this.earlierCode = earlierCode;
+        this.laterCode = laterCode;
+        this.before = before.stream().collect(Collectors.groupingBy(ItemCall::home));
+        this.now = now.stream().collect(Collectors.groupingBy(ItemCall::home));
+    }
+
+    /**
+     * The answer for a read of the later commit, on whose way a method was edited.
+     *
+     * @param loopChanged whether the line of the loop, or one of the lines in it that lead to the read, has changed
+     * @param wayChanged whether any line on its way has
+     */
+    public Answer isNew(ItemCall call, boolean loopChanged, boolean wayChanged) {
+        List<ItemCall> gained = without(now, before, call.home(), call);
+        if (readsIn(now, call.home(), call).noneMatch(each -> resemble(each, call))) {
+            // only a test shows it, as behind an event
+            return wayChanged && readsIn(before, call.home(), call).findAny().isEmpty() ? Answer.YES : Answer.NO;
+        }
+        List<ItemCall> lost = before.keySet().stream()
+                .flatMap(home -> without(before, now, home, call).stream())
+                .toList();
+        long replaced =
+                lost.stream().filter(each -> each.home().equals(call.home())).count();
+        if (gained.stream().noneMatch(each -> resemble(each, call))
+                || gained.size() <= replaced
+                || lost.stream().anyMatch(each -> resemble(each, call))) {
+            return Answer.NO;
+        }
+        if (earlierCode.family(call.home()).findAny().isEmpty()
+                && lost.stream()
+                        .anyMatch(
+                                each -> laterCode.family(each.home()).findAny().isEmpty())) {
+            return Answer.unknown("whether it is new, because the change also removes a method with such a loop");
+        }
+        if (loopChanged || readsIn(before, call.home(), call).findAny().isEmpty()) {
+            return Answer.YES;
+        }
+        boolean wrote = before.get(call.home()).stream().anyMatch(each -> !each.reads());
+        return !call.certain().equals(Answer.YES) ? Answer.NO : wrote ? JOB : Answer.YES;
+    }
+
+    /** The reads of a method at one commit, less one for each that it has at the other. */
+    private static List<ItemCall> without(
+            Map<String, List<ItemCall>> one, Map<String, List<ItemCall>> other, String home, ItemCall like) {
+        List<ItemCall> rest = new ArrayList<>(readsIn(one, home, like).toList());
+        readsIn(other, home, like)
+                .forEach(known -> rest.stream()
+                        .filter(each -> resemble(each, known))
+                        .findFirst()
+                        .ifPresent(rest::remove));
+        return rest;
+    }
+
+    /** Code gets far more associations than it loads, so they are only compared with each other. */
+    private static Stream<ItemCall> readsIn(Map<String, List<ItemCall>> all, String home, ItemCall like) {
+        return all.getOrDefault(home, List.of()).stream().filter(each -> each.reads() && isLazy(each) == isLazy(like));
+    }
+
+    private static boolean isLazy(ItemCall call) {
+        return call.kind() == ItemCall.Kind.LAZY_ASSOCIATION;
+    }
+
+    /** A query that moves may also gain or lose a column. */
+    private static boolean resemble(ItemCall one, ItemCall other) {
+        return other.subject().equals(ItemCall.ANY_ASSOCIATION)
+                || hasWordsOf(one.subject(), other.subject())
+                || hasWordsOf(other.subject(), one.subject());
+    }
+
+    private static boolean hasWordsOf(String text, String part) {
+        return part.contains(" ") ? wordsOf(text).containsAll(wordsOf(part)) : text.equals(part);
+    }
+
+    private static Set<String> wordsOf(String text) {
+        Set<String> words = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        words.addAll(List.of(text.split("\\W+", 0)));
+        return words;
+    }
+}
