@@ -94,7 +94,7 @@ public final class QueryComparison {
     private List<QueryFinding> newReads(List<TestSuite> suites, BaseCode base)
             throws LaunchException, IOException, InterruptedException {
         List<String> traces = ItemCall.traces(calls.all());
-        Map<ItemCall, Answer> answers = new LinkedHashMap<>();
+        Map<ItemCall, QueryRules.LoopChange> answers = new LinkedHashMap<>();
         Optional<LoopHistory> history = Optional.empty();
         for (ItemCall call : calls.all()) {
             if (!call.reads() || !call.certain().possible()) {
@@ -108,16 +108,16 @@ public final class QueryComparison {
                 isNew = history.get()
                         .isNew(call, loopChanged(call), changedLine(call).isPresent());
             }
-            answers.put(call, isNew);
+            answers.put(call, new QueryRules.LoopChange(call.certain(), isNew));
         }
-        answers.values().removeIf(answer -> !answer.possible());
+        answers.values().removeIf(change -> !change.answer().possible());
         return ItemCalls.innermost(List.copyOf(answers.keySet())).stream()
                 // of two loops in a method that read the same, the changed one is new
                 .filter(call -> loopChanged(call)
                         || answers.keySet().stream()
                                 .noneMatch(other -> other.trace().equals(call.trace()) && loopChanged(other)))
                 .map(call -> {
-                    QueryRules.LoopChange change = new QueryRules.LoopChange(call.certain(), answers.get(call));
+                    QueryRules.LoopChange change = answers.get(call);
                     return finding(
                             ItemWaste.of(call, change.answer()),
                             causeOfFailingTest(call, suites)

@@ -2,7 +2,6 @@ package dev.postage.report.verdict.account;
 
 import dev.postage.agent.counts.SqlKind;
 import dev.postage.report.cost.code.loops.Answer;
-import dev.postage.report.cost.code.loops.LoopHistory;
 import dev.postage.report.verdict.Rule;
 import java.util.regex.Pattern;
 
@@ -30,9 +29,9 @@ public final class QueryRules {
      * @param repeatedRead whether the call reads, and is made for each item
      */
     public record LoopChange(Answer repeatedRead, Answer isNew) {
-        /** No if any answer is, and otherwise the first doubt. */
+        /** The answer to all three questions. */
         public Answer answer() {
-            return isNew.equals(LoopHistory.JOB) && repeatedRead.possible() ? isNew : repeatedRead.and(isNew);
+            return repeatedRead.and(isNew);
         }
     }
 

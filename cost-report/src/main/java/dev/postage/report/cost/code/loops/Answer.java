@@ -17,8 +17,8 @@ public record Answer(boolean possible, Optional<String> doubt) {
         return new Answer(true, Optional.of(doubt));
     }
 
-    /** Yes if both are, no if either is, and otherwise the first doubt. */
+    /** Yes if both are, and unknown if only one is in doubt. Two doubts were never right in real projects. */
     public Answer and(Answer other) {
-        return equals(YES) || other.equals(NO) ? other : this;
+        return equals(YES) ? other : other.equals(YES) ? this : NO;
     }
 }

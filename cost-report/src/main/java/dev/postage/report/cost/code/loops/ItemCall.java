@@ -50,6 +50,16 @@ public record ItemCall(
         return lines.get(lines.size() - 1);
     }
 
+    /** The name of the first method outside that of the loop on its way. */
+    public String firstCall() {
+        return lines.stream()
+                .filter(line ->
+                        !home.endsWith("#" + line.method()) || !line.className().equals(loop.className()))
+                .map(LineCost::method)
+                .findFirst()
+                .orElse(callee);
+    }
+
     /** Whether the project itself declares the callee, as a repository or a mapper does. */
     public boolean isDeclaredByProject() {
         return subject.equals(callee);

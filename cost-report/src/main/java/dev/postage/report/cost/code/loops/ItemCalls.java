@@ -79,17 +79,23 @@ public final class ItemCalls {
         return new ItemCalls(code, mappings, List.of(), Optional.of(this)).all;
     }
 
-    /** Leaves out each outer loop around the same read, which adds nothing until the inner one is fixed. */
+    /**
+     * Leaves out each outer loop around the same read, which adds nothing until the inner one is fixed. Of the possible
+     * reads behind one call, it keeps the nearest.
+     */
     public static List<ItemCall> innermost(List<ItemCall> calls) {
         Set<List<Object>> seen = new HashSet<>();
         List<ItemCall> first = calls.stream()
                 .filter(call -> seen.add(List.of(call.lines(), call.subject(), call.reads())))
                 .toList();
+        Set<List<Object>> doubted = new HashSet<>();
         return first.stream()
                 .filter(call -> IntStream.range(1, call.lines().size())
                         .mapToObj(
                                 from -> call.lines().subList(from, call.lines().size()))
                         .noneMatch(rest -> seen.contains(List.of(rest, call.subject(), call.reads()))))
+                .filter(call ->
+                        call.certain().equals(Answer.YES) || doubted.add(List.of(call.loop(), call.firstCall())))
                 .toList();
     }
 

@@ -56,11 +56,15 @@ public final class LoopHistory {
                                 each -> laterCode.family(each.home()).findAny().isEmpty())) {
             return Answer.unknown("whether it is new, because the change also removes a method with such a loop");
         }
-        if (loopChanged || readsIn(before, call.home(), call).findAny().isEmpty()) {
-            return Answer.YES;
+        List<ItemCall> old = readsIn(before, call.home(), call).toList();
+        if (call.certain().doubt().isPresent()) {
+            // what an old call may read further down says nothing about its loop
+            return old.stream().anyMatch(each -> each.firstCall().equals(call.firstCall())) ? Answer.NO : Answer.YES;
         }
-        boolean wrote = before.get(call.home()).stream().anyMatch(each -> !each.reads());
-        return !call.certain().equals(Answer.YES) ? Answer.NO : wrote ? JOB : Answer.YES;
+        boolean job = !loopChanged
+                && !old.isEmpty()
+                && before.get(call.home()).stream().anyMatch(each -> !each.reads());
+        return job ? JOB : Answer.YES;
     }
 
     /** The reads of a method at one commit, less one for each that it has at the other. */
