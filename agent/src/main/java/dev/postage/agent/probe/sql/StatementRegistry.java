@@ -36,7 +36,8 @@ public final class StatementRegistry {
     /** Must be called before the program starts, because it initialises the classes that it needs. */
     public StatementRegistry(SiteRegistry registry) {
         this.registry = registry;
-        var unused = new Known(SqlNormalizer.normalize("select 1"), SqlKind.QUERY.ordinal());
+        var unused = new Known(SqlNormalizer.normalize("select 1"), 0);
+        var unusedKind = SqlKind.QUERY;
     }
 
     /**
