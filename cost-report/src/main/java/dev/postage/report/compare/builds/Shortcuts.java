@@ -17,7 +17,7 @@ final class Shortcuts {
 
     /** Builds the commit in the checkout, with the current shortcuts. */
     interface FirstRun {
-        /** @param lengths those of the sources before any build */
+        /** Runs the build. The lengths are those of the sources before any build. */
         BuildResult run(TestSelection tests, SourceLengths lengths)
                 throws LaunchException, IOException, InterruptedException;
     }

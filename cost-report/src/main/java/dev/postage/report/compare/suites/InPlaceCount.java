@@ -23,7 +23,11 @@ public record InPlaceCount(Runs own, Verdict verdict, SuiteCounter copy, Consume
 
     /** Ends the attempts. */
     public interface Verdict {
-        /** @throws LaunchException if the build has failed */
+        /**
+         * Returns if the build has passed.
+         *
+         * @throws LaunchException if it has failed
+         */
         void require() throws LaunchException, InterruptedException;
     }
 

@@ -12,7 +12,7 @@ public record Answer(boolean possible, Optional<String> doubt) {
     public static final Answer YES = new Answer(true, Optional.empty());
     public static final Answer NO = new Answer(false, Optional.empty());
 
-    /** @param doubt such as "whether it reads" */
+    /** The answer for a doubt such as "whether it reads". */
     public static Answer unknown(String doubt) {
         return new Answer(true, Optional.of(doubt));
     }
