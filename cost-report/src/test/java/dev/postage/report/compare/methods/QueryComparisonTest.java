@@ -89,6 +89,9 @@ final class QueryComparisonTest {
             <mapper namespace="Shop$Shelves">
               <select resultType="int" id="sizeOf">select size from shelf <where>id = #{id}</where></select>
               <update id="getRidOf">delete from shelf where id = #{id}</update>
+              <select id="byKey">-- update the index first
+                select a from shelf where b &lt; 1 <if test="id > 0">and id = #{id}</if></select>
+              <select id="tidy">{call tidy(#{id})}</select>
               <!-- <select id="selectOld">select 1</select> -->
             </mapper>
             """));
@@ -177,7 +180,7 @@ final class QueryComparisonTest {
                         .startsWith("""
                                 Possible N+1 loop: Shop.list(Shop.java:17) may query for each item.
                                 Shop.size(Shop.java:15) calls Shop$Shelves.sizeOf, which runs select size from shelf \
-                                id = ?
+                                where id = ?
                                 No test ran this read. The loop gets there through Shop.size. Postage cannot tell \
                                 whether each item gets as far as this read."""));
     }

@@ -35,12 +35,18 @@ public record DataMappings(Map<String, String> statements, boolean loadsInBatche
                         .results()
                         .forEach(found -> statements.put(
                                 namespace.group(1).replace('.', '/') + "#" + found.group(2),
-                                found.group(1) + " "
-                                        + found.group(3).replaceAll("<!\\[CDATA\\[|]]>|</?\\w[^>]*>", " ")));
+                                found.group(1) + " " + found.group(3)));
             }
         }
         return new DataMappings(
                 statements,
                 files.stream().anyMatch(file -> BATCH_SIZE.matcher(file).find()));
+    }
+
+    /** A mapper may declare a method that it inherits, or inherit the statement. Empty if none of them has one. */
+    String statementOf(Collection<String> mappers, String method) {
+        return mappers.stream()
+                .map(type -> statements.getOrDefault(type + "#" + method, ""))
+                .reduce("", String::concat);
     }
 }

@@ -38,6 +38,7 @@ record Declarations(MainCode code, DataMappings mappings) {
 
     /** Batches are the remedy, and a reference loads nothing, so neither is listed. */
     private static final List<Api> APIS = List.of(
+            new Api(".*/(CallableStatement|StoredProcedureQuery)", QUERY, "", "", "execute(Query)?|get\\w*Result\\w*"),
             new Api("java/sql/\\w*Statement", QUERY, "executeQuery", "execute(Large)?Update", "execute"),
             new Api(
                     "(jakarta|javax)/persistence/\\w*(EntityManager|Query)|org/hibernate/(\\w*Session|query/\\w*Query)",
@@ -46,7 +47,7 @@ record Declarations(MainCode code, DataMappings mappings) {
                     SAVES + "|executeUpdate",
                     ""),
             new Api(
-                    "org/springframework/data/.*(Repository|Executor)",
+                    "org/springframework/data/.*(Repository(ExtensionsKt)?|Executor)",
                     QUERY,
                     "(?!(getReferenceById|getById|getOne)$)" + FINDS,
                     SAVES,
@@ -58,14 +59,14 @@ record Declarations(MainCode code, DataMappings mappings) {
                     "update",
                     ""),
             new Api(
-                    "org/apache/ibatis/session/SqlSession|com/baomidou/.*/(BaseMapper|IService|ServiceImpl)",
+                    ".*/SqlSession(Template)?|com/baomidou/.*(BaseMapper|IService|ServiceImpl|QueryChainWrapper)",
                     QUERY,
-                    "(select|list|page|count)\\w*|exists|get(ById|One\\w*)",
+                    "(select\\w|list|page|count|one)\\w*|exists|get(ById|One\\w*)",
                     "(?!.*Batch)" + SAVES,
                     ""),
             new Api("org/jdbi/v3/core/Handle", QUERY, "createQuery|select", "createUpdate|execute", ""),
             new Api("org/jooq/(Insert|Update|Delete|Merge)\\w*", QUERY, "", "execute|fetch\\w*", ""),
-            new Api("org/jooq/(Select\\w*|ResultQuery|DSLContext|impl/DAOImpl)", QUERY, "(fetch|find)\\w*", "", ""),
+            new Api("org/jooq/(Select.*|ResultQuery|DSLContext|.*DAOImpl)", QUERY, "(fetch|find|exists).*", "", ""),
             new Api(
                     "org/springframework/web/client/Rest(Template|Operations)",
                     REQUEST,
@@ -88,7 +89,8 @@ record Declarations(MainCode code, DataMappings mappings) {
 
     private static final Pattern QUERYING = Pattern.compile(
             "(?s)(?:springframework/data/[\\w/]*Query|ibatis/annotations/Select\\w*|/SqlQuery);(?:.*?value=([^\0]*))?");
-    private static final Pattern GETTING = Pattern.compile("/Get(Mapping|Exchange);|[/ =]GET\\b");
+    private static final Pattern GETTING = Pattern.compile("/Get(Mapping|Exchange);|[/ =](GET|HEAD)\\b");
+    private static final String MARKUP = "--.*\\R|<!\\[CDATA.|]]>|</?\\w+(\\s+\\w+\\s*=\\s*([\"'])[^<]*?\\2)*\\s*/?>";
 
     private static final Pattern ASSOCIATION =
             Pattern.compile("/persistence/((One|Many)To(One|Many)|ElementCollection);");
@@ -109,8 +111,9 @@ record Declarations(MainCode code, DataMappings mappings) {
                 .toList();
         String subject = code.has(target.owner()) ? callee : "";
         Access plain = new Access(QUERY, Answer.YES, callee, subject, "");
+        String mapped = mappings.statementOf(code.index().ancestorsOf(target.owner()), target.name());
         return own.stream()
-                .flatMap(method -> annotated(method, plain).stream())
+                .flatMap(method -> annotated(method, mapped, plain).stream())
                 .findFirst()
                 .or(() -> inLibrary(target, plain))
                 .or(() -> own.stream().findAny().flatMap(method -> byName(target, plain)));
@@ -120,15 +123,16 @@ record Declarations(MainCode code, DataMappings mappings) {
         return SourceNames.withoutPackage(target.owner().replace('/', '.')) + "." + target.name();
     }
 
-    private Optional<Access> annotated(MainCode.Method method, Access plain) {
+    private Optional<Access> annotated(MainCode.Method method, String mapped, Access plain) {
         String annotations = annotationsOf(method.node().visibleAnnotations);
-        String mapped = mappings.statements().getOrDefault(method.type().name + "#" + method.node().name, "");
         Matcher query = QUERYING.matcher(annotations);
         boolean queries = query.find();
         if (queries || mapped.startsWith("select")) {
             String text = queries ? Objects.toString(query.group(1), "") : mapped.substring("select".length());
             ItemCall.Kind kind = annotations.contains("/Modifying;") ? WRITE : QUERY;
             return Optional.of(new Access(kind, Answer.YES, plain.callee(), plain.subject(), oneLine(text)));
+        } else if (annotations.contains("/Procedure;")) {
+            return Optional.of(plain.as(QUERY, Reads.NO_TEXT));
         } else if (!mapped.isEmpty() || WRITING.matcher(annotations).find()) {
             return Optional.of(plain.as(WRITE, Answer.YES));
         }
@@ -136,8 +140,11 @@ record Declarations(MainCode code, DataMappings mappings) {
                 .filter(any -> GETTING.matcher(annotations).find());
     }
 
+    /** Without the comments that end with their line, and the markup of MyBatis. */
     static String oneLine(String statement) {
-        return statement.replaceAll("\\s+", " ").strip();
+        String text = statement.replace("<where>", " where ").replaceAll(MARKUP, " ");
+        text = text.replace("&lt;", "<").replace("&gt;", ">");
+        return text.replaceAll("\\s+", " ").strip();
     }
 
     private Optional<Access> inLibrary(Target target, Access plain) {

@@ -33,7 +33,7 @@ public final class ItemCalls {
             "springframework/data/",
             "springframework/jdbc/",
             "springframework/web/",
-            "ibatis",
+            "batis",
             "baomidou",
             "org/jdbi/",
             "org/jooq/",
@@ -144,7 +144,7 @@ public final class ItemCalls {
         Access access = chain.access();
         SortedSet<String> statements = new TreeSet<>(chain.statements());
         if (statements.isEmpty() && !access.statement().isEmpty()) {
-            statements.add(SqlNormalizer.normalize(access.statement().replaceAll("[#$]\\{[^}]*}", "?")));
+            statements.add(SqlNormalizer.normalize(access.statement().replaceAll("[#$]\\{[^}]*}|\\?\\d+", "?")));
         }
         MainCode.Method home = chain.head().method();
         return new ItemCall(

@@ -26,7 +26,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 final class ItemLoops {
     /** The methods that run a function for each element, or the types of such functions. */
     private static final Pattern ITERATING = Pattern.compile("(java/util/stream|kotlin/(sequences|collections))/.*"
-            + "|org/springframework/data/domain/.*|java/.*#(forEach(Remaining)?|removeIf|replaceAll|sort)\\(.*"
+            + "|org/springframework/data/domain/.*|org/jooq/.*#(map|fetch)\\(Lorg/jooq/RecordMapper;.*"
+            + "|(java|org/jooq|com/google/common)/.*#(forEach(Remaining)?|removeIf|replaceAll|sort)\\(.*"
             + "|.*#query\\(.*Lorg/springframework/jdbc/core/Row(Mapper|CallbackHandler);.*");
 
     private final MainLoops loops;

@@ -210,7 +210,7 @@ public final class Loops {
      * @param body the function's code, if the project has it
      */
     boolean appliesToItems(InvokeDynamicInsnNode function, MethodInsnNode consumer, List<MethodNode> body) {
-        boolean ofLibrary = consumer.owner.matches("java/.*|kotlin/.*");
+        boolean ofLibrary = consumer.owner.matches("(java|kotlin|com/google/common)/.*");
         Elements.Origin origin = ofLibrary ? elements.originOf(flow.operand(consumer, 0), true) : Elements.Origin.DATA;
         return origin == Elements.Origin.COUNTER
                 ? body.stream().anyMatch(Loops::picksItem)

@@ -31,14 +31,16 @@ import org.objectweb.asm.tree.LdcInsnNode;
 final class Reads {
     static final Answer NO_TEXT = Answer.unknown("whether the statement reads or writes");
 
+    private static final String CALL = "(?is)[\\s{?=]*(call|exec|execute)\\s+[\\w.]+\\s*[(}?:@].*";
     private static final String LANGUAGE = "java/(util|lang)/.*|kotlin/.*";
     private static final Pattern LAZY =
             Pattern.compile("(java\\.(util|lang)|kotlin|org\\.hibernate\\.collection|.*\\.indirection)\\..*"
                     + "|.*(\\$HibernateProxy|_jvst|_hibernate_read).*");
     private static final Pattern STATEMENT_OR_PATH =
-            Pattern.compile("(?is)\\s*((select|from|with|insert|update|delete|merge)\\s|/|https?:).*");
-    private static final Pattern VERB = Pattern.compile("(?:.*(?:Client|Builder)#|.*#(?=[A-Z]{3})|.*/Http)?"
-            + "((?i:get|head|post|put|patch|delete))(?:#<init>)?|.*#(setDoOutput)");
+            Pattern.compile("(?is)\\s*((select|from|with|insert|update|delete|merge)\\s|/|https?:).*|" + CALL);
+    private static final Pattern VERB =
+            Pattern.compile("(?:.*(?:Client|Builder|RequestEntity)#|.*#(?=[A-Z]{3})|.*/Http)?"
+                    + "((?i:get|head|post|put|patch|delete))(?:#<init>)?|.*#(setDoOutput)");
 
     private final MainLoops loops;
     private final Declarations declarations;
@@ -132,7 +134,8 @@ final class Reads {
         Access result = access;
         if (access.subject().isEmpty()) {
             String text = textAt(site, innermost);
-            boolean isStatement = access.kind() != REQUEST && SqlKind.of(text) != SqlKind.UNKNOWN;
+            boolean isStatement =
+                    access.kind() != REQUEST && (SqlKind.of(text) != SqlKind.UNKNOWN || Loops.matches(text, CALL));
             result = new Access(access.kind(), access.certain(), access.callee(), text, isStatement ? text : "");
         }
         if (access.certain().equals(Declarations.NO_VERB)) {
@@ -141,7 +144,8 @@ final class Reads {
         return switch (SqlKind.of(result.statement())) {
             case WRITE -> result.as(WRITE, Answer.YES);
             case QUERY -> result.certain().equals(NO_TEXT) ? result.as(QUERY, Answer.YES) : result;
-            case UNKNOWN -> result;
+            case UNKNOWN ->
+                result.kind() == QUERY && Loops.matches(result.statement(), CALL) ? result.as(QUERY, NO_TEXT) : result;
         };
     }
 
@@ -221,8 +225,10 @@ final class Reads {
             return own.equals(Declarations.NO_VERB) ? Answer.YES : own;
         }
         String family = chain.head().method().family();
-        boolean direct =
-                chain.sites().stream().allMatch(site -> site.method().family().equals(family));
+        // Kotlin fills in default arguments in a method of its own
+        boolean direct = chain.sites().stream()
+                .map(site -> site.method().family())
+                .allMatch(each -> each.equals(family) || each.endsWith("$default"));
         return direct || chain.unseen() == 1
                 ? own
                 : own.and(Answer.unknown("whether each item gets as far as this read"));
