@@ -143,8 +143,8 @@ final class CommitComparison {
             throw reason;
         }
         findings.addAll(found);
-        findings.notes()
-                .add("Only the loops were checked, by their code. The rest was NOT CHECKED: " + reason.getMessage());
+        String why = reason.getMessage().replace('\n', ' ');
+        findings.notes().add("Only the loops were checked, by their code. The rest was NOT CHECKED: " + why);
         return findings.report();
     }
 

@@ -174,6 +174,37 @@ final class CompareQueriesIT {
         }
     }
 
+    @Test
+    void failsANewLoopIfNoTestCanRun() throws Exception {
+        String store = """
+                package app;
+                public record Store(java.sql.Statement db) {
+                    void weigh(java.util.List<Integer> ids) throws Exception {
+                        [[|for (int id : ids) db.executeQuery("select grams from jar where id = " + id);]]
+                    }
+                }
+                """;
+        ShopProject shop = new ShopProject(folder);
+        shop.build(true, "");
+        shop.write("src/main/java/app/Store.java", side(store, "$1"));
+        shop.write("src/test/java/StoreTest.java", """
+                public class StoreTest {
+                    @org.junit.BeforeClass public static void start() { throw new IllegalStateException("no Docker"); }
+                    @org.junit.Test public void weighs() {}
+                }
+                """);
+        shop.commit();
+        shop.write("src/main/java/app/Store.java", side(store, "$2"));
+
+        assertThat(shop.compareIn("").ends(3).out())
+                .contains("N+1 loop: Store.weigh(Store.java:4)", "No test ran this read", "Only the loops were checked")
+                .doesNotContain("Docker?");
+
+        shop.commitOnBranch("Postage-Accept: app.Store#weigh a read for each item");
+
+        assertThat(shop.compareIn("").ends(4).out()).contains("app.Store#weigh is within the read for each item that");
+    }
+
     private static List<String> findings(ReportDocument report) {
         return QueryFinding.in(report).stream()
                 .map(each -> each.waste().rule() + " at " + each.waste().line().line() + (each.fails() ? " fails" : ""))

@@ -117,8 +117,8 @@ public final class Acceptor {
                     Comparator.comparing(each ->
                             Severity.factor(each.check().actual(), each.check().before())));
             Optional<Acceptance.Given> given = covering.or(linesFor(cause)::findFirst)
-                    .map(line ->
-                            new Acceptance.Given(line.commit(), line.ceiling().written(checks)));
+                    .map(line -> new Acceptance.Given(
+                            line.commit(), line.ceiling().written(checks).replaceFirst("^a ", "")));
             byCause.put(
                     cause,
                     new Acceptance(
