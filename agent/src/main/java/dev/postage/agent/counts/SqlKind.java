@@ -28,7 +28,8 @@ public enum SqlKind {
         String first = "";
         String previous = "";
         for (int start = 0, end; start < text.length(); start = end) {
-            end = endOfToken(text, start);
+            int comment = text.startsWith("/*", start) ? text.indexOf("*/", start) : -1;
+            end = comment < 0 ? endOfToken(text, start) : comment + 2;
             String word = text.substring(start, end);
             if (Character.isLetter(word.charAt(0))) {
                 first = first.isEmpty() ? word : first;
@@ -51,11 +52,10 @@ public enum SqlKind {
         return words.contains(" " + word + " ");
     }
 
-    /** The end of the word, comment or other character that starts at a position of a text in lower case. */
+    /** The end of the word or other character that starts at a position of a text in lower case. */
     public static int endOfToken(String text, int start) {
-        int comment = text.startsWith("/*", start) ? text.indexOf("*/", start) : -1;
-        int end = comment < 0 ? start : comment + 2;
-        while (comment < 0 && end < text.length() && isWordPart(text.charAt(end))) {
+        int end = start;
+        while (end < text.length() && isWordPart(text.charAt(end))) {
             end++;
         }
         return Math.max(end, start + 1);

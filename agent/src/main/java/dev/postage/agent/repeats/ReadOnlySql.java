@@ -25,7 +25,7 @@ final class ReadOnlySql {
     static boolean matches(String sql) {
         String text = sql.trim().toLowerCase(Locale.ROOT);
         text = text.startsWith("/*")
-                ? text.substring(SqlKind.endOfToken(text, 0)).trim()
+                ? text.substring(text.indexOf("*/") + 2).trim()
                 : text;
         boolean safe = SqlKind.of(text) == SqlKind.QUERY && text.contains("from");
         boolean mayBeFunction = false;
