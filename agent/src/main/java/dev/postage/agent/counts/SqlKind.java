@@ -28,8 +28,10 @@ public enum SqlKind {
         String first = "";
         String previous = "";
         for (int start = 0, end; start < text.length(); start = end) {
-            int comment = text.startsWith("/*", start) ? text.indexOf("*/", start) : -1;
-            end = comment < 0 ? endOfToken(text, start) : comment + 2;
+            // a comment without an end hides the rest
+            end = text.startsWith("/*", start)
+                    ? Math.min(text.length(), text.concat("*/").indexOf("*/", start) + 2)
+                    : endOfToken(text, start);
             String word = text.substring(start, end);
             if (Character.isLetter(word.charAt(0))) {
                 first = first.isEmpty() ? word : first;

@@ -19,8 +19,14 @@ public final class LookUps {
         return method.equals("find") || method.equals("get") || method.equals("invoke");
     }
 
-    /** Whether the mocks of a type, or of its subtypes, answer look-ups. */
+    /** Whether the mocks of a type, or of its subtypes, may answer reads. MyBatis needs no supertype for a mapper. */
     public static boolean areDeclaredBy(String className) {
-        return className.equals(SPRING_DATA + "Repository") || className.endsWith("/persistence/EntityManager");
+        return className.equals(SPRING_DATA + "Repository")
+                || className.endsWith("/persistence/EntityManager")
+                || className.startsWith("org/apache/ibatis/")
+                || className.startsWith("org/jdbi/")
+                || className.equals("org/springframework/jdbc/core/JdbcOperations")
+                || className.equals("org/springframework/web/client/RestOperations")
+                || (className.endsWith("Mapper") && !className.contains("jackson/"));
     }
 }

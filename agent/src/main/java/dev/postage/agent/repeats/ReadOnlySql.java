@@ -24,10 +24,8 @@ final class ReadOnlySql {
 
     static boolean matches(String sql) {
         String text = sql.trim().toLowerCase(Locale.ROOT);
-        text = text.startsWith("/*")
-                ? text.substring(text.indexOf("*/") + 2).trim()
-                : text;
-        boolean safe = SqlKind.of(text) == SqlKind.QUERY && text.contains("from");
+        text = text.startsWith("/*") ? text.substring(text.indexOf("*/") + 2).trim() : text;
+        boolean safe = SqlKind.of(sql) == SqlKind.QUERY && text.contains("from");
         boolean mayBeFunction = false;
         for (int start = 0, end; safe && start < text.length(); start = end) {
             end = SqlKind.endOfToken(text, start);

@@ -12,8 +12,10 @@ import dev.postage.report.cost.code.loops.ItemCall;
 import dev.postage.report.cost.code.loops.ItemCalls;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.waste.ItemWaste;
+import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.section.comparison.QuerySections;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.sample.Db;
@@ -162,6 +164,30 @@ final class QueryComparisonTest {
                                         "N+1 loop: Shop.run(Shop.java:14) queries for each item.",
                                         "Shop.query(Shop.java:11) runs select grams from jar where id = ?",
                                         "Read the data of all items with one query before the loop, by a join or a list of keys."));
+    }
+
+    @Test
+    void aLoopIsOneFindingWithAllItsReads() throws Exception {
+        String source = SHOP.formatted("""
+                interface Shelves { int sizeOf(int id); } Shelves all;
+                int size(int id) { return all.sizeOf(id); }
+                void run(List<Integer> ids) {}
+                void list(List<Integer> ids) { [[|for (int id : ids) jars.findById(size(id));]] }
+                """);
+        Side base = run(source, "$1");
+        List<Waste> reads = comparison(base, run(source, "$2"), List.of()).find(List.of(), base::code, false).stream()
+                .map(QueryFinding::waste)
+                .toList();
+
+        assertThat(QuerySections.existing(reads, 1, "").blocks())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Block.Series.class,
+                        loops -> assertThat(loops.entries())
+                                .singleElement()
+                                .asString()
+                                .containsOnlyOnce("N+1 loop")
+                                .contains("Jars.findById", "Shelves.sizeOf"));
     }
 
     @Test

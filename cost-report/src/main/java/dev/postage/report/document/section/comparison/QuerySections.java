@@ -22,11 +22,16 @@ public final class QuerySections {
 
     /** What a change has added. */
     public static List<Section> of(ReportDocument report) {
+        List<String> failingLoops = QueryFinding.in(report).stream()
+                .filter(QueryFinding::fails)
+                .map(query -> loopOf(query.waste()))
+                .toList();
         Map<Boolean, List<Waste>> failing = QueryFinding.in(report).stream()
                 // accepted costs have their own section
                 .filter(query -> query.fails() || query.acceptance().isEmpty())
                 .collect(Collectors.partitioningBy(
-                        QueryFinding::fails, Collectors.mapping(QueryFinding::waste, Collectors.toList())));
+                        query -> failingLoops.contains(loopOf(query.waste())),
+                        Collectors.mapping(QueryFinding::waste, Collectors.toList())));
         // beside a failure, the others get one line each
         Content others = report.exitCode() == 0
                 ? list(failing.get(false))
@@ -59,8 +64,7 @@ public final class QuerySections {
     /** Each loop once, with all its reads. Those that need the same remedy share it. */
     private static Content list(List<Waste> findings) {
         Map<String, List<Waste>> loops = findings.stream()
-                .collect(Collectors.groupingBy(
-                        waste -> waste.rule() + waste.line().position(), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(QuerySections::loopOf, LinkedHashMap::new, Collectors.toList()));
         return new Content().series("finding", List.copyOf(loops.values()), reads -> {
             Content details = new Content();
             for (int i = 0; i < reads.size(); i++) {
@@ -74,6 +78,12 @@ public final class QuerySections {
                     .add(new Block.Paragraph(headline(reads.get(0))))
                     .indented(details);
         });
+    }
+
+    /** The same for the certain and the possible reads of a loop. */
+    private static String loopOf(Waste waste) {
+        return waste.rule().replace(ItemWaste.POSSIBLE_READ, ItemWaste.READ)
+                + waste.line().position();
     }
 
     private static Text headline(Waste waste) {
