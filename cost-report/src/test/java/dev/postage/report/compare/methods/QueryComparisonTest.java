@@ -179,7 +179,7 @@ final class QueryComparisonTest {
                 .map(QueryFinding::waste)
                 .toList();
 
-        assertThat(QuerySections.existing(reads, 1, "").blocks())
+        assertThat(QuerySections.existing(reads, 1, "").content())
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Block.Series.class,
