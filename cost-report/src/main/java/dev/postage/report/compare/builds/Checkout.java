@@ -11,10 +11,7 @@ import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,24 +22,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A temporary checkout that holds one commit at a time. All commits get the same folder, so that not even its name differs. The
- * others wait beside it, so that none is built twice. The user's own files are left alone. Not thread-safe.
- */
+/** Builds commits in a temporary checkout, one at a time, and keeps the results. Not thread-safe. */
 public final class Checkout implements Builds {
     private final WorkingCopy repository;
     private final Path root;
-    private final Path scratch;
+    private final CommitFolders folders;
     private final Build build;
     private final Steps steps;
     private final Map<Commit, BuildResult> builds = new HashMap<>();
-    private final List<Commit> commits = new ArrayList<>();
     private final Set<Commit> mixed = new HashSet<>();
-    private final Map<Commit, List<Path>> sources = new HashMap<>();
-    private final List<String> notes = new ArrayList<>();
     private final Map<Commit, BuildResult> inPlace = new HashMap<>();
     private Optional<Commit> first = Optional.empty();
-    private Optional<Commit> current = Optional.empty();
 
     /**
      * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
@@ -50,12 +40,12 @@ public final class Checkout implements Builds {
     public Checkout(WorkingCopy repository, Path folder, CommitOptions options, Cleanup cleanup, Steps steps)
             throws LaunchException, IOException {
         this.repository = repository;
-        this.scratch = folder;
         // Gradle names a project after its folder
         this.root = options.inPlace()
                 ? CopyFolder.like(repository.root(), cleanup)
                 : folder.resolve("checkout")
                         .resolve(Objects.toString(repository.root().getFileName(), "project"));
+        this.folders = new CommitFolders(repository, root, folder, steps);
         this.build = new Build(
                 root, folder, repository.prefix(), options.buildArguments(), options.goesBeyondTests(), cleanup, steps);
         this.steps = steps;
@@ -170,33 +160,21 @@ public final class Checkout implements Builds {
             }
         }
         Commit mix = new Commit(other.name() + " on the code of " + commit.name(), commit.hash());
-        if (mixed.add(mix)) {
-            commits.add(mix);
-        }
-        FileTree.delete(aside(mix));
+        mixed.add(mix);
+        FileTree.delete(folders.aside(mix));
         builds.put(mix, builds.get(commit));
         new MixedCopy(tests.stream()
                         .filter(folder -> folder.startsWith(root))
                         .map(root::relativize)
                         .toList())
-                .make(root, aside(other), aside(mix));
+                .make(root, folders.aside(other), folders.aside(mix));
         return mix;
     }
 
     /** Undoes what the tests of the current commit have done to its files, which could spare another run its work. */
     private void restoreFiles(Commit commit) throws LaunchException, IOException, InterruptedException {
         build.leftovers().removeFrom(root, builds.get(commit).modules());
-        List<Path> missing = sources.getOrDefault(commit, List.of()).stream()
-                .filter(path -> Files.notExists(path, LinkOption.NOFOLLOW_LINKS))
-                .toList();
-        if (missing.isEmpty()) {
-            return;
-        }
-        try (Cleanup.Held<Path> fresh = repository.checkOut(commit.hash(), scratch.resolve("fresh"))) {
-            for (Path path : missing) {
-                FileTree.copyEntry(fresh.value().resolve(root.relativize(path)), path, LinkOption.NOFOLLOW_LINKS);
-            }
-        }
+        folders.restoreSources();
     }
 
     /** Builds a commit as {@link #build} does, and reads the main code of all its modules, by their names. */
@@ -224,7 +202,7 @@ public final class Checkout implements Builds {
     public boolean restore(Commit commit, Commit other, Restorer restorer)
             throws LaunchException, IOException, InterruptedException {
         switchTo(commit);
-        boolean restored = restorer.restore(root, aside(other));
+        boolean restored = restorer.restore(root, folders.aside(other));
         if (restored) {
             builds.put(commit, builds.get(other));
         }
@@ -264,37 +242,18 @@ public final class Checkout implements Builds {
     }
 
     private void switchTo(Commit commit) throws LaunchException, IOException, InterruptedException {
-        if (current.equals(Optional.of(commit))) {
-            return;
-        }
-        if (current.isPresent()) {
-            Files.move(root, aside(current.get()));
-        }
-        current = Optional.of(commit);
-        first = first.or(() -> current);
-        build.switchSides(
-                first.equals(current)
-                        ? List.of()
-                        : repository.changedFiles(commit.hash(), first.get().hash()));
-        if (commits.contains(commit)) {
-            Files.move(aside(commit), root);
-        } else {
-            steps.step("checking out " + commit.name());
-            commits.add(commit);
-            Files.createDirectories(root.getParent());
-            repository.checkOut(commit.hash(), root);
-            sources.put(commit, Leftovers.pathsIn(root));
-            repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
+        first = first.or(() -> Optional.of(commit));
+        if (folders.switchTo(commit)) {
+            build.switchSides(
+                    commit.equals(first.get())
+                            ? List.of()
+                            : repository.changedFiles(commit.hash(), first.get().hash()));
         }
     }
 
     /** Whether an existing file belongs to the private checkout, after following symbolic links. */
     public boolean contains(Path file) throws IOException {
         return file.toRealPath().startsWith(root.toRealPath());
-    }
-
-    private Path aside(Commit commit) {
-        return scratch.resolve("side-" + commits.indexOf(commit));
     }
 
     /** The libraries of each module, without the project's own code; empty unless the commit was built. */
@@ -305,7 +264,7 @@ public final class Checkout implements Builds {
 
     /** The JDKs of a module in the commits built so far. */
     public List<JavaHome> jdks(String module) {
-        return commits.stream()
+        return folders.commits().stream()
                 .flatMap(commit -> Stream.ofNullable(builds.get(commit)))
                 .flatMap(result -> result.modules().stream())
                 .filter(built -> built.name().equals(module))
@@ -336,6 +295,6 @@ public final class Checkout implements Builds {
 
     /** Says which files the checkouts have lacked, since a test that reads one does other work. */
     public List<String> notes() {
-        return notes.stream().distinct().toList();
+        return folders.notes();
     }
 }

@@ -1,0 +1,94 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.compare.git.WorkingCopy;
+import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.launch.Cleanup;
+import dev.postage.report.launch.LaunchException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Moves the files of commits in and out of one folder, so that not even its name differs between them. The others wait
+ * aside, so that none is built twice. Not thread-safe.
+ */
+final class CommitFolders {
+    private final WorkingCopy repository;
+    private final Path root;
+    private final Path scratch;
+    private final Steps steps;
+    private final List<Commit> commits = new ArrayList<>();
+    private final Map<Commit, List<Path>> sources = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private Optional<Commit> current = Optional.empty();
+
+    CommitFolders(WorkingCopy repository, Path root, Path scratch, Steps steps) {
+        this.repository = repository;
+        this.root = root;
+        this.scratch = scratch;
+        this.steps = steps;
+    }
+
+    /** Brings a commit into the folder, and returns false if it was there already. */
+    boolean switchTo(Commit commit) throws LaunchException, IOException, InterruptedException {
+        if (current.equals(Optional.of(commit))) {
+            return false;
+        }
+        if (current.isPresent()) {
+            Files.move(root, aside(current.get()));
+        }
+        current = Optional.of(commit);
+        if (commits.contains(commit)) {
+            Files.move(aside(commit), root);
+        } else {
+            steps.step("checking out " + commit.name());
+            commits.add(commit);
+            Files.createDirectories(root.getParent());
+            repository.checkOut(commit.hash(), root);
+            sources.put(commit, Leftovers.pathsIn(root));
+            repository.missingFiles().ifPresent(advice -> advice.lines().forEach(notes::add));
+        }
+        return true;
+    }
+
+    /** Where a commit waits. The caller must fill the folder of one that was never checked out. */
+    Path aside(Commit commit) {
+        if (!commits.contains(commit)) {
+            commits.add(commit);
+        }
+        return scratch.resolve("side-" + commits.indexOf(commit));
+    }
+
+    /** Checks those files of the current commit out again that are gone. */
+    void restoreSources() throws LaunchException, IOException, InterruptedException {
+        Commit commit = current.orElseThrow();
+        List<Path> missing = sources.getOrDefault(commit, List.of()).stream()
+                .filter(path -> Files.notExists(path, LinkOption.NOFOLLOW_LINKS))
+                .toList();
+        if (missing.isEmpty()) {
+            return;
+        }
+        try (Cleanup.Held<Path> fresh = repository.checkOut(commit.hash(), scratch.resolve("fresh"))) {
+            for (Path path : missing) {
+                FileTree.copyEntry(fresh.value().resolve(root.relativize(path)), path, LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+    }
+
+    /** The commits so far, in the order of their first use. */
+    List<Commit> commits() {
+        return List.copyOf(commits);
+    }
+
+    /** Says which files the checkouts have lacked. */
+    List<String> notes() {
+        return notes.stream().distinct().toList();
+    }
+}
