@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ final class CompareInPlaceGradleIT {
     @Test
     void refusesToPublishThroughADependencyBeforeAnyTaskRuns() throws Exception {
         AtomicInteger requests = new AtomicInteger();
-        HttpServer repository = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer repository = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         repository.createContext("/", request -> {
             requests.incrementAndGet();
             request.close();
