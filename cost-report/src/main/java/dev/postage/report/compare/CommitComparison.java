@@ -22,7 +22,6 @@ import dev.postage.report.cost.code.changes.BuiltCode;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.AdviceFilter;
 import dev.postage.report.document.DocumentException;
-import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Shard;
 import dev.postage.report.document.ShardResult;
@@ -89,7 +88,11 @@ final class CommitComparison {
             try {
                 return measure(meter, setupHelp);
             } catch (LaunchException unmeasured) {
-                return withoutTests(unmeasured);
+                boolean red = tests.own().filter(build -> !build.passed()).isPresent();
+                if (red || !new ReadComparison(checkout, base, now, options).addWithoutTests(findings, unmeasured)) {
+                    throw unmeasured;
+                }
+                return findings.report();
             }
         } catch (IOException | UncheckedIOException | DocumentException e) {
             throw new LaunchException("a file of the build cannot be read: " + e.getMessage());
@@ -122,29 +125,6 @@ final class CommitComparison {
         requireReports(setupHelp);
         SuiteComparisonNotes.outsideTheBuild(checkout.changedElsewhere(base, now))
                 .ifPresent(findings.notes()::add);
-        return findings.report();
-    }
-
-    /**
-     * Reports the new reads for each item if nothing could be measured, as when the tests need Docker.
-     *
-     * @throws LaunchException that reason, if the class files show none
-     */
-    private ReportDocument withoutTests(LaunchException reason)
-            throws LaunchException, IOException, InterruptedException {
-        boolean judged = findings.hasReports()
-                || Thread.currentThread().isInterrupted()
-                || options.shard().isPresent()
-                || tests.own().filter(build -> !build.passed()).isPresent();
-        List<QueryFinding> found = judged || !checkout.isCompiled(now)
-                ? List.of()
-                : new ReadComparison(checkout, base, now, options).withoutTests();
-        if (found.isEmpty()) {
-            throw reason;
-        }
-        findings.addAll(found);
-        String why = reason.getMessage().replace('\n', ' ');
-        findings.notes().add("Only the loops were checked, by their code. The rest was NOT CHECKED: " + why);
         return findings.report();
     }
 

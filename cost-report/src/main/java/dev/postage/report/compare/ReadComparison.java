@@ -44,8 +44,29 @@ record ReadComparison(Checkout checkout, Commit base, Commit now, CommitOptions 
                 findings.merged().suites(), () -> codeOf(base, checkout.mainCode(base)), options.strict())));
     }
 
-    /** What the class files alone show, for a project whose tests cannot be counted. */
-    List<QueryFinding> withoutTests() throws LaunchException, IOException, InterruptedException {
+    /**
+     * Adds what the class files alone show if nothing could be measured, as when the tests need Docker.
+     *
+     * @param reason why that is
+     * @return whether they show anything
+     */
+    boolean addWithoutTests(Findings findings, LaunchException reason)
+            throws LaunchException, IOException, InterruptedException {
+        boolean applies = !findings.hasReports()
+                && !Thread.currentThread().isInterrupted()
+                && options.shard().isEmpty()
+                && checkout.isCompiled(now);
+        List<QueryFinding> found = applies ? withoutTests() : List.of();
+        if (!found.isEmpty()) {
+            findings.addAll(found);
+            findings.notes()
+                    .add("Only the loops were checked, by their code. The rest was NOT CHECKED: "
+                            + reason.getMessage());
+        }
+        return !found.isEmpty();
+    }
+
+    private List<QueryFinding> withoutTests() throws LaunchException, IOException, InterruptedException {
         Map<String, List<CompiledClass>> later = checkout.mainCode(now);
         Code code = codeOf(now, later);
         if (!ItemCalls.mayUseData(code.classes(), code.mappings())) {

@@ -44,8 +44,8 @@ public final class TempFolder {
     }
 
     /**
-     * The same with a name of this many characters. A later command cannot recognise it, so only the {@link OrphanKiller}
-     * deletes it after a kill.
+     * The same with a name of this many characters. A later command cannot recognise it, so only the
+     * {@link OrphanKiller} deletes it after a kill.
      */
     public static Path make(Cleanup cleanup, int length) throws LaunchException {
         return make(cleanup, "", length);

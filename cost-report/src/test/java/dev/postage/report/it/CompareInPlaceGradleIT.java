@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs {@code compare --in-place} on the {@link GradleShop}, in a process of its own, whose console the build takes. */
+/** Runs {@code compare --in-place} on the {@link GradleShop}, in a process that shares its console. */
 @Tag("ci")
 final class CompareInPlaceGradleIT {
     private static final String COVERAGE = "app/build/reports/jacoco/test/jacocoTestReport.csv";

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  *   <li>{@code locale}: the value of {@code LC_ALL}, if the build must have that of an {@link InPlaceBuild}
  *   <li>{@code in-place}: set for such a build, which only gets the agent and the shard
  *   <li>{@code counted}: a module's folder and an execution or task whose tests now run without the agent
- *   <li>{@code refused}, {@code crash}: patterns for the {@link OutsideEffects}, and for a test JVM that has broken down
+ *   <li>{@code refused}, {@code crash}: patterns for the {@link OutsideEffects}, and for a crashed test JVM
  * </ul>
  *
  * <p>The build appends rows to {@code facts}: a module's folder, a key and a value, separated by tabs. The keys are:

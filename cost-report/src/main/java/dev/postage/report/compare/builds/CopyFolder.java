@@ -21,8 +21,8 @@ public final class CopyFolder {
     private CopyFolder() {}
 
     /**
-     * Whether a base can be compared with a branch, by the lengths of the paths at which they were counted. A shorter path
-     * of the base can only look like growth, which is counted again in the copy before it fails.
+     * Whether a base can be compared with a branch, by the lengths of the paths at which they were counted. A
+     * shorter path of the base can only look like growth, which is counted again in the copy before it fails.
      */
     public static boolean areComparable(int baseLength, int branchLength) {
         return baseLength * 100 <= branchLength * (100 + TOLERANCE_PERCENT);

@@ -2,7 +2,10 @@ package dev.postage.report.compare.builds;
 
 /** Is told what a comparison is doing, on any thread. */
 public interface Steps {
-    /** A step begins, and the one before has ended. The description names the side: {@code testing main}. An empty one shows nothing. */
+    /**
+     * A step begins, and the one before has ended. The description names the side: {@code testing main}. An empty one
+     * shows nothing.
+     */
     void step(String description);
 
     /** How far the current step has come: {@code 120 tests done}. */

@@ -68,8 +68,8 @@ public record InPlaceCount(Runs own, Verdict verdict, SuiteCounter copy, Consume
     }
 
     /**
-     * Runs the failed classes in the copy, without the agent, and returns that run if it settles the build. Another run in
-     * place could pass on the files that the first has left behind.
+     * Runs the failed classes in the copy, without the agent, and returns that run if it settles the build. Another
+     * run in place could pass on the files that the first has left behind.
      */
     private Optional<BuildResult> confirmation(Attempt attempt)
             throws LaunchException, IOException, InterruptedException {

@@ -101,7 +101,7 @@ public record SuiteLineSearch(
                 List.of());
     }
 
-    /** The calls for each item: the reads that tests have made, the other certain ones, the possible ones, and the writes. */
+    /** The calls for each item: tested reads, other certain ones, possible ones, and then the writes. */
     private Stream<Waste> loops(ItemCalls calls) {
         List<ItemCall> listed = calls.all().stream()
                 .filter(call -> call.certain().possible() && (call.reads() || call.tested()))

@@ -108,8 +108,8 @@ final class QueryComparisonTest {
     }
 
     private static String annotation(String in, String name, String elements) {
-        return "package %s; import java.lang.annotation.*; @Retention(RetentionPolicy.RUNTIME) public @interface %s { %s }"
-                .formatted(in, name, elements);
+        return "package " + in + "; import java.lang.annotation.*; @Retention(RetentionPolicy.RUNTIME)"
+                + " public @interface " + name + " { " + elements + " }";
     }
 
     static Stream<Named<String>> cases() throws IOException {

@@ -69,7 +69,7 @@ public final class ItemCalls {
         return !mappings.statements().isEmpty() || code.mentionsAny(LIBRARIES);
     }
 
-    /** Each use once for each loop around it. Those that tests have made come first, and inner loops before outer ones. */
+    /** Each use once for each loop around it. Tested ones come first, and inner loops before outer ones. */
     public List<ItemCall> all() {
         return all;
     }

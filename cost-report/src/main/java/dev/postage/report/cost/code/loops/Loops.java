@@ -217,7 +217,7 @@ public final class Loops {
                 : isData(origin, elementOf(function));
     }
 
-    /** The same for a call whose function is unknown. It may load a lazy collection that comes from a {@code flatMap}. */
+    /** The same for a call whose function is unknown. It may load the lazy collections of a {@code flatMap}. */
     boolean iteratesItems(AbstractInsnNode call) {
         return isData(elements.originOf(flow.operand(call, 0), false), "");
     }
@@ -257,7 +257,7 @@ public final class Loops {
     }
 
     /**
-     * Whether any of these values was computed from one of the sources, or was passed one by a setter, or as an element of an array.
+     * Whether any of these values was computed from one of the sources, or got one by a setter or an array store.
      */
     boolean dependsOn(Collection<AbstractInsnNode> values, Set<AbstractInsnNode> sources) {
         Set<AbstractInsnNode> origins = new HashSet<>(sources);

@@ -32,8 +32,8 @@ final class Sightings {
     }
 
     /**
-     * The sites of a path, the outermost first; none if the class files lack the last. Other frames that they lack, such as
-     * a weaver's, are left out, and so is all that leads to a value which is only computed once.
+     * The sites of a path, the outermost first; none if the class files lack the last. Other missing frames, such
+     * as a weaver's, are left out, and so is all that leads to a value which is only computed once.
      */
     List<Site> sitesOf(ReadPath path) {
         List<Site> sites = new ArrayList<>();
