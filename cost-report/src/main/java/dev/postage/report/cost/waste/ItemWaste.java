@@ -49,7 +49,7 @@ public final class ItemWaste {
                                 way(call),
                                 call.generatedFrom().map(mapper -> "The code to change is the mapper " + mapper + "."),
                                 answer.doubt().map(doubt -> "Postage cannot tell " + doubt + "."),
-                                Optional.of(remedy(call)).filter(any -> !answer.equals(LoopHistory.JOB)))
+                                answer.equals(LoopHistory.JOB) ? Optional.<String>empty() : Optional.of(remedy(call)))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(" ")));
     }
@@ -70,7 +70,7 @@ public final class ItemWaste {
                 .skip(1)
                 .toList();
         String through = methods.isEmpty() ? "" : " The loop gets there through " + String.join(" > ", methods) + ".";
-        return Optional.of("No test ran this read." + through).filter(any -> !call.tested());
+        return call.tested() ? Optional.empty() : Optional.of("No test ran this read." + through);
     }
 
     private static String remedy(ItemCall call) {

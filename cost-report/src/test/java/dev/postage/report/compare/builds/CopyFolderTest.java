@@ -11,13 +11,13 @@ final class CopyFolderTest {
 
     @Test
     void theCopyHasAPathOfTheSameLengthAndIsDeleted() throws Exception {
-        Path tree = TEMPORARY.toRealPath().resolve("runner/work/shop");
+        Path tree = TEMPORARY.toRealPath().resolve("builds/acme/shop");
         Path copy;
         try (Cleanup cleanup = new Cleanup()) {
             copy = CopyFolder.like(tree, cleanup);
 
             assertThat(copy.toString()).hasSameSizeAs(tree.toString());
-            assertThat(copy).isNotEqualTo(tree).endsWithRaw(Path.of("work/shop"));
+            assertThat(copy).isNotEqualTo(tree).endsWithRaw(Path.of("acme/shop"));
             assertThat(copy.getParent().getParent()).isDirectory();
         }
         assertThat(copy.getParent().getParent()).doesNotExist();

@@ -136,8 +136,7 @@ record Declarations(MainCode code, DataMappings mappings) {
         } else if (!mapped.isEmpty() || WRITING.matcher(annotations).find()) {
             return Optional.of(plain.as(WRITE, Answer.YES));
         }
-        return Optional.of(plain.as(REQUEST, Answer.YES))
-                .filter(any -> GETTING.matcher(annotations).find());
+        return GETTING.matcher(annotations).find() ? Optional.of(plain.as(REQUEST, Answer.YES)) : Optional.empty();
     }
 
     /** Without the comments that end with their line, and the markup of MyBatis. */

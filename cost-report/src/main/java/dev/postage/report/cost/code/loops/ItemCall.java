@@ -74,8 +74,8 @@ public record ItemCall(
     public static List<String> traces(List<ItemCall> calls) {
         return calls.stream()
                 .filter(ItemCall::reads)
-                .flatMap(call -> Stream.concat(
-                        Stream.of(call.trace()), call.statements.stream().filter(any -> call.tested)))
+                .flatMap(call ->
+                        Stream.concat(Stream.of(call.trace()), call.tested ? call.statements.stream() : Stream.empty()))
                 .toList();
     }
 }

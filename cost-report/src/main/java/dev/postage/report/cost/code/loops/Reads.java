@@ -86,7 +86,7 @@ final class Reads {
                         .matches();
         String callee = Declarations.nameOf(last.target());
         if (known.isEmpty() && lazy && path.kind() == ReadPath.Kind.SQL) {
-            return Optional.of(association(sites, callee)).filter(any -> statement == SqlKind.QUERY);
+            return statement == SqlKind.QUERY ? Optional.of(association(sites, callee)) : Optional.empty();
         }
         if (known.isEmpty()) {
             readingCallees.add(last.target().qualifiedName());
@@ -94,11 +94,14 @@ final class Reads {
         boolean sql = path.kind() == ReadPath.Kind.SQL;
         Access plain = new Access(sql ? QUERY : REQUEST, sql ? NO_TEXT : Declarations.NO_VERB, callee, "", "");
         Access access = refined(known.orElse(plain), last, /* innermost= */ true);
-        // a write may begin with a select, and a batch is the remedy
-        return !sql || access.kind() == WRITE || statement == SqlKind.UNKNOWN
-                ? Optional.of(access)
-                : Optional.of(access.as(statement == SqlKind.QUERY ? QUERY : WRITE, Answer.YES))
-                        .filter(any -> !callee.matches(".*\\.(execute\\w*Batch|batchUpdate|flush)"));
+        // a write may begin with a select
+        if (!sql || access.kind() == WRITE || statement == SqlKind.UNKNOWN) {
+            return Optional.of(access);
+        }
+        // a batch is the remedy
+        return callee.matches(".*\\.(execute\\w*Batch|batchUpdate|flush)")
+                ? Optional.empty()
+                : Optional.of(access.as(statement == SqlKind.QUERY ? QUERY : WRITE, Answer.YES));
     }
 
     /** A lazy load is harmless if its mapping has a batch size, whatever the statement for one owner looks like. */
@@ -207,8 +210,9 @@ final class Reads {
     }
 
     private Stream<AbstractInsnNode> withHelpers(AbstractInsnNode each, int levels) {
-        Stream<Method> helpers = Target.of(each).filter(any -> levels > 0).stream()
-                .flatMap(target -> loops.code().implementations(target).stream());
+        Stream<Method> helpers = levels == 0
+                ? Stream.empty()
+                : Target.of(each).stream().flatMap(target -> loops.code().implementations(target).stream());
         return Stream.concat(
                 Stream.of(each), helpers.flatMap(Reads::codeOf).flatMap(inner -> withHelpers(inner, levels - 1)));
     }
