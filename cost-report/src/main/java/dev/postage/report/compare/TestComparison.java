@@ -81,14 +81,15 @@ record TestComparison(
                                 counter(now, checkout),
                                 findings.background()::add)
                         .count(options.shard().isPresent());
-        CountedSuites reached = inPlace.isPresent() ? inPlace.get() : count(now);
+        String why = firstRun(own.isEmpty() ? "to count your change" : "to count your change in a copy");
+        CountedSuites reached = inPlace.isPresent() ? inPlace.get() : count(why);
         if (!reached.suites().isEmpty()
                 || reached.build().unreached().isEmpty()
                 || hasTestsInOtherShards(reached.build())) {
             return reached;
         }
         checkout.includeAll();
-        return count(now);
+        return count("as the changed modules have no tests");
     }
 
     private boolean hasTestsInOtherShards(BuildResult build) throws IOException {
@@ -120,15 +121,26 @@ record TestComparison(
             findings.background()
                     .add("The tests were counted again in a copy, like those of " + base.name()
                             + ", because the path of the working tree is much shorter than any temporary folder's.");
-            suites = count(now);
+            suites = count("to count in a copy, like the base");
             cached = cachedBase(suites);
         }
         Optional<CountedSuites> counted = cached.isPresent()
                 ? Optional.empty()
-                : Optional.of(counter(base, checkout).countBase(options.shard().isPresent(), changes));
+                : Optional.of(counter(base, checkout)
+                        .countBase(
+                                firstRun("as the base is not cached"),
+                                options.shard().isPresent(),
+                                changes));
         SavedSuites before = cached.isPresent() ? cached.get() : save(base, counted.orElseThrow());
-        boolean countsAgain = addGeneratedFiles(before, suites, findings) || checkout.movedToNewerJdk();
-        return judge(new MovedTests(before, suites), counted, countsAgain ? count(now) : suites, marks, findings);
+        boolean generated = addGeneratedFiles(before, suites, findings);
+        String why = generated ? "to count generated code by line" : "to use the same JDK as the base";
+        CountedSuites latest = generated || checkout.movedToNewerJdk() ? count(why) : suites;
+        return judge(new MovedTests(before, suites), counted, latest, marks, findings);
+    }
+
+    /** The reason for a side's first run, which the second comparison for a support module repeats. */
+    private String firstRun(String usual) {
+        return checkout.supportModules().mainCode().isEmpty() ? usual : "to check a module that only tests use";
     }
 
     /** The agent only counts by line in the files that it is told about. Returns whether there are more of them now. */
@@ -213,9 +225,9 @@ record TestComparison(
         return saved;
     }
 
-    private CountedSuites count(Commit commit) throws LaunchException, IOException, InterruptedException {
+    private CountedSuites count(String why) throws LaunchException, IOException, InterruptedException {
         checkout.leavePlace();
-        return counter(commit, checkout).count(options.shard().isPresent());
+        return counter(now, checkout).count(why, options.shard().isPresent());
     }
 
     private SuiteCounter counter(Commit commit, Builds builds) throws LaunchException {

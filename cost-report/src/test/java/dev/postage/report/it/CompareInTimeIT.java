@@ -72,8 +72,9 @@ final class CompareInTimeIT {
                 .until(() -> Files.exists(started) || !postage.process().isAlive());
         assertThat(postage.err())
                 .containsSubsequence(
-                        "] building the working tree",
-                        "] testing the working tree",
+                        "] run 1, to count your change: building the working tree",
+                        "] run 1, to count your change: testing the working tree",
+                        ", to confirm a higher cost: testing 1 class of the working tree",
                         "after the tests: 1 test: 1 fail",
                         "core.Till.add(Till.java:4) has changed",
                         "] measuring the benchmarks of main");

@@ -93,14 +93,16 @@ public final class Progress implements Steps {
         return room;
     }
 
-    /** A log only gets a line the first time, because a comparison may go back and forth between its sides. */
+    /** A log only gets a line the first time, since steps recur. Each run of the tests differs by its number. */
     @Override
     public synchronized void step(String description) {
-        step = description;
-        detail = "";
         if (description.isEmpty()) {
             erase();
-        } else if (loggedSteps.add(description)) {
+            display.filter(Display::live).ifPresent(this::log);
+        }
+        step = description;
+        detail = "";
+        if (loggedSteps.add(description)) {
             display.filter(shown -> !shown.live()).ifPresent(this::log);
         }
     }

@@ -139,22 +139,23 @@ public final class Build {
      */
     public BuildResult runFirst(TestSelection tests, String step, Sources sources)
             throws LaunchException, IOException, InterruptedException {
+        Sources retry = () -> {
+            steps.step("building again with fewer shortcuts, because a module did not build");
+            sources.checkOut();
+        };
         BuildResult result = shortcuts.build(
-                tests,
-                MavenTool.builds(folder()),
-                sources,
-                (chosen, lengths) -> run(chosen, step, Optional.of(lengths)));
+                tests, MavenTool.builds(folder()), retry, (chosen, lengths) -> run(chosen, step, Optional.of(lengths)));
         counterparts = differences.isEmpty() ? Counterparts.of(result) : counterparts;
         return result;
     }
 
     /** Runs the user's own build with the same choice of tests. Later runs in the checkout resemble it. */
-    Optional<InPlaceBuild.Attempt> runInPlace(WorkingTree own, Optional<SuiteAgent> agent)
+    Optional<InPlaceBuild.Attempt> runInPlace(WorkingTree own, Optional<SuiteAgent> agent, int number)
             throws LaunchException, IOException, InterruptedException {
         tree = Optional.of(own);
         request(TestSelection.ordinary(List.of(), List.of(), agent), /* compiles= */ true);
         exchange.set("changed", changed.stream().map(own::fromCheckout).toList());
-        return own.build().run(exchange, this);
+        return own.build().run(exchange, this, number);
     }
 
     /** Reads a run of the user's own build, whose output Postage does not have. */

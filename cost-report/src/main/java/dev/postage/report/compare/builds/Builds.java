@@ -10,10 +10,10 @@ public interface Builds {
     /**
      * Builds a commit as far as necessary, and runs tests.
      *
-     * @param step what the user is told while tests run, up to the name of the commit
+     * @param why for the user, as in {@code to confirm a higher cost}; short, because a terminal cuts off the line
      * @throws LaunchException if it cannot be checked out, or its build cannot be started
      */
-    BuildResult run(String step, Commit commit, TestSelection tests)
+    BuildResult run(String why, Commit commit, TestSelection tests)
             throws LaunchException, IOException, InterruptedException;
 
     /**

@@ -33,6 +33,7 @@ public final class Checkout implements Builds {
     private final Set<Commit> mixed = new HashSet<>();
     private final Map<Commit, BuildResult> inPlace = new HashMap<>();
     private Optional<Commit> first = Optional.empty();
+    private int runs;
 
     /**
      * @param folder for files of this measurement alone, which the caller deletes; a real path, as build tools report it
@@ -74,7 +75,7 @@ public final class Checkout implements Builds {
         build.hide(repository.included());
         return agent -> {
             Optional<InPlaceBuild.Attempt> attempt =
-                    build.runInPlace(new WorkingTree(repository.root(), root, own), agent);
+                    build.runInPlace(new WorkingTree(repository.root(), root, own), agent, ++runs);
             attempt.ifPresent(run -> inPlace.put(commit, run.result()));
             steps.step("reading the counts of " + commit.name());
             return attempt;
@@ -114,7 +115,7 @@ public final class Checkout implements Builds {
     }
 
     @Override
-    public BuildResult run(String step, Commit commit, TestSelection tests)
+    public BuildResult run(String why, Commit commit, TestSelection tests)
             throws LaunchException, IOException, InterruptedException {
         switchTo(commit);
         boolean unbuilt = !builds.containsKey(commit);
@@ -124,8 +125,9 @@ public final class Checkout implements Builds {
         if (!unbuilt && tests.kind() == TestSelection.Kind.ORDINARY) {
             restoreFiles(commit);
         }
-        String testing = step + " " + commit.name();
-        steps.step(unbuilt ? "building " + commit.name() : testing);
+        String run = tests.kind() == TestSelection.Kind.NONE ? "" : "run " + ++runs + ", " + why + ": ";
+        String testing = run + "testing " + tests.describe(commit);
+        steps.step(unbuilt ? run + "building " + commit.name() + (run.isEmpty() ? ", without tests" : "") : testing);
         BuildResult result = unbuilt
                 ? build.runFirst(tests, testing, () -> repository.checkOut(commit.hash(), root))
                 : mixed.contains(commit) ? build.runMixed(tests, testing) : build.runAgain(tests, testing);

@@ -111,7 +111,7 @@ public final class InPlaceBuild {
     }
 
     /** One of the {@link Runs}, for which {@code build} has written the other settings of the exchange. */
-    Optional<Attempt> run(BuildExchange exchange, Build build)
+    Optional<Attempt> run(BuildExchange exchange, Build build, int number)
             throws LaunchException, IOException, InterruptedException {
         exchange.set("in-place", true);
         exchange.set("counted", counted);
@@ -119,9 +119,8 @@ public final class InPlaceBuild {
         exitCode = OptionalInt.empty();
         suspect = false;
         latestCode = start(
-                counted.isEmpty()
-                        ? "running your build"
-                        : "running your build again, because tests may have failed only with the agent",
+                "run " + number + (counted.isEmpty() ? ", to count your change" : ", in case the agent broke tests")
+                        + ": running your build",
                 tool.withPostage(MavenTool.withExtensionsOf(environment, arguments), exchange),
                 Map.of(BuildExchange.VARIABLE, exchange.folder().toString()));
         Facts facts = exchange.facts();

@@ -4,7 +4,7 @@ package dev.postage.report.compare.builds;
 public interface Steps {
     /**
      * A step begins, and the one before has ended. The description names the side: {@code testing main}. An empty one
-     * shows nothing.
+     * leaves the last step on the screen, and shows nothing more.
      */
     void step(String description);
 

@@ -29,7 +29,7 @@ public final class SupportModules {
     }
 
     /** The folders of the modules that count as main code. */
-    List<Path> mainCode() {
+    public List<Path> mainCode() {
         return counted.stream().map(BuiltModule::folder).toList();
     }
 

@@ -1,5 +1,7 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.compare.git.Commit;
+import dev.postage.report.document.text.PlainText;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +48,11 @@ public record TestSelection(
                 classes,
                 List.of(),
                 Optional.empty());
+    }
+
+    /** Names these tests of a commit, such as {@code 2 classes of main}. */
+    String describe(Commit commit) {
+        return (classes.isEmpty() ? "" : PlainText.counted(classes.size(), "class") + " of ") + commit.name();
     }
 
     /** The same selection, which leaves out these tests. */

@@ -30,7 +30,7 @@ public final class ProjectCostTests {
     /** Starts the last line of a {@code .failed} file; older versions of postage-junit do not write it. */
     private static final String TEST_NAME = "test: ";
 
-    private static final String STEP = "running the cost tests of";
+    private static final String WHY = "to measure the cost tests";
 
     private final String before;
     private final Path kept;
@@ -59,7 +59,7 @@ public final class ProjectCostTests {
         for (BuiltModule module : tests.keySet()) {
             deleteBaselines(module, checkout);
         }
-        checkout.run(STEP, base, TestSelection.costTests(tests.keySet(), classes(tests), "renew"))
+        checkout.run(WHY, base, TestSelection.costTests(tests.keySet(), classes(tests), "renew"))
                 .breakdown()
                 .ifPresent(why -> notes.add("The tests of " + before + " did not finish: " + why));
         for (BuiltModule module : tests.keySet()) {
@@ -80,7 +80,7 @@ public final class ProjectCostTests {
             // tests write no results unless a folder of this name, or target, exists
             Files.createDirectories(module.folder().resolve("build"));
         }
-        BuildResult run = checkout.run(STEP, now, TestSelection.costTests(tests.keySet(), classes(tests), "compare"));
+        BuildResult run = checkout.run(WHY, now, TestSelection.costTests(tests.keySet(), classes(tests), "compare"));
         Map<String, ReportDocument> all = new LinkedHashMap<>();
         for (Map.Entry<BuiltModule, List<CostTest>> entry : tests.entrySet()) {
             checkedResults(entry.getKey(), entry.getValue(), run)

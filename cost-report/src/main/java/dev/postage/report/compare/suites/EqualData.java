@@ -45,7 +45,7 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
         if (modules.isEmpty()) {
             return asked;
         }
-        Experiment.Result result = run(asked, modules);
+        Experiment.Result result = run("to give both sides equal random data", asked, modules);
         Map<String, SuiteCost> earlier = new HashMap<>();
         Map<String, SuiteCost> later = new HashMap<>();
         List<ReportedTest> unequal = new ArrayList<>();
@@ -96,7 +96,7 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
         if (modules.isEmpty()) {
             return asked;
         }
-        Experiment.Result result = run(asked, modules);
+        Experiment.Result result = run("to see if the random data still varies", asked, modules);
         List<ReportedTest> varying = new ArrayList<>();
         for (ModuleVerdict module : modules) {
             Rerun.OfBothCommits again = rerun(asked, module, result);
@@ -140,9 +140,10 @@ record EqualData(SuiteCounter base, SuiteCounter now, Findings findings) {
                 .toList();
     }
 
-    private Experiment.Result run(OpenQuestions asked, List<ModuleVerdict> modules) throws InterruptedException {
+    private Experiment.Result run(String why, OpenQuestions asked, List<ModuleVerdict> modules)
+            throws InterruptedException {
         try {
-            return asked.experiment().runInPlace(new Experiment.Tests(modules, Set.of(), Set.of()));
+            return asked.experiment().runInPlace(new Experiment.Tests(why, modules, Set.of(), Set.of()));
         } catch (LaunchException | IOException e) {
             findings.background()
                     .add("The tests could not run with fixed seeds: "

@@ -44,12 +44,14 @@ final class Experiment {
     /**
      * The tests to run.
      *
+     * @param why as in {@link Builds#run}
      * @param classes empty for all
      * @param excluded as {@code package.Class.method}; a build tool that cannot skip one runs it
      */
-    record Tests(List<ModuleVerdict> modules, Set<String> classes, Set<String> excluded) {
+    record Tests(String why, List<ModuleVerdict> modules, Set<String> classes, Set<String> excluded) {
         Tests without(Stream<String> more) {
             return new Tests(
+                    why,
                     modules,
                     classes,
                     Stream.concat(excluded.stream(), more).collect(Collectors.toCollection(TreeSet::new)));
@@ -133,7 +135,8 @@ final class Experiment {
         if (mixed.isEmpty()) {
             mixed = Optional.of(mix());
         }
-        return count(mixed.get(), new Tests(tests.modules(), tests.classes(), Set.of()), ModuleVerdict::module);
+        return count(
+                mixed.get(), new Tests(tests.why(), tests.modules(), tests.classes(), Set.of()), ModuleVerdict::module);
     }
 
     private SuiteCounter mix() throws LaunchException, IOException, InterruptedException {
@@ -160,6 +163,7 @@ final class Experiment {
                 ? first.build().modules()
                 : side.builds().build(side.commit());
         Map<String, SuiteCost> suites = new HashMap<>(side.recount(
+                tests.why(),
                 known.stream()
                         .filter(module -> names.contains(module.name()))
                         .map(BuiltModule::folder)

@@ -67,7 +67,8 @@ record HotComparison(SuiteComparison comparison, Experiment experiment) {
 
     private Optional<SuiteCost> runOldTests(ModuleVerdict module, Findings findings) throws InterruptedException {
         try {
-            Experiment.Tests all = new Experiment.Tests(List.of(module), Set.of(), Set.of());
+            Experiment.Tests all =
+                    new Experiment.Tests("to check hot methods with equal tests", List.of(module), Set.of(), Set.of());
             return Optional.ofNullable(experiment.runOnNewCode(all).get(module.module()))
                     .filter(run -> experiment.hasNoOtherTests(module.module(), run));
         } catch (LaunchException | IOException e) {

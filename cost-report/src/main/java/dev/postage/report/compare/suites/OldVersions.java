@@ -41,15 +41,17 @@ record OldVersions(Map<String, Trial> trials, List<MethodKey> methods, Optional<
             throws IOException, LimitException, InterruptedException {
         SavedSuites before = comparison.before();
         List<ModuleVerdict> modules = asked.stream().map(Request::module).toList();
+        String why = "to count edited tests as they were";
         try {
             Set<String> classes = classesOf(asked, before);
             Experiment.Result narrow = classes.isEmpty()
                     ? new Experiment.Result(Map.of(), Map.of())
-                    : experiment.runOldTests(new Experiment.Tests(modules, classes, Set.of()));
+                    : experiment.runOldTests(new Experiment.Tests(why, modules, classes, Set.of()));
             // a build may reach a class only through another, such as a suite
             boolean whole = classes.isEmpty() || narrow.later().isEmpty();
-            Map<String, SuiteCost> later =
-                    whole ? experiment.runOnNewCode(new Experiment.Tests(modules, Set.of(), Set.of())) : narrow.later();
+            Map<String, SuiteCost> later = whole
+                    ? experiment.runOnNewCode(new Experiment.Tests(why, modules, Set.of(), Set.of()))
+                    : narrow.later();
             return judge(asked, whole ? before : before.recounted(narrow.earlier()), later, comparison, experiment);
         } catch (LaunchException e) {
             return none(before, Optional.of(e.getMessage().replace('\n', ' ')));

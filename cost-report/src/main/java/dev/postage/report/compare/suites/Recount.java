@@ -208,7 +208,8 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
                 .filter(row -> plan.round() == Round.CLASSES)
                 .map(row -> new ReportedTest("", row.cost().method().className(), ""))
                 .toList());
-        Experiment.Tests tests = new Experiment.Tests(modules, classes, Set.of());
+        String why = classes.isEmpty() ? "to confirm a higher cost among all tests" : "to confirm a higher cost";
+        Experiment.Tests tests = new Experiment.Tests(why, modules, classes, Set.of());
         if (plan.oldTests()) {
             return experiment.runOldTests(tests);
         }

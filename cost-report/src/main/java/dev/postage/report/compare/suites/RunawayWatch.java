@@ -46,14 +46,14 @@ public final class RunawayWatch implements Builds {
     }
 
     @Override
-    public BuildResult run(String step, Commit commit, TestSelection wanted)
+    public BuildResult run(String why, Commit commit, TestSelection wanted)
             throws LaunchException, IOException, InterruptedException {
         if (!mixed.contains(commit)) {
-            return builds.run(step, commit, wanted);
+            return builds.run(why, commit, wanted);
         }
         Set<String> excluded = new TreeSet<>(skipped);
         excluded.addAll(wanted.excluded());
-        BuildResult result = builds.run(step, commit, wanted.without(excluded));
+        BuildResult result = builds.run(why, commit, wanted.without(excluded));
         Map<ReportedTest, RunawayTest> stopped = runaways.stoppedIn(result);
         found.putAll(stopped);
         List<String> hung = stopped.keySet().stream()
@@ -62,13 +62,13 @@ public final class RunawayWatch implements Builds {
                 .toList();
         if (skipped.size() < MAX_SKIPPED && skipped.addAll(hung)) {
             // the counts of the other tests were lost with the JVM
-            return run(step, commit, wanted);
+            return run("to skip a test that never ends", commit, wanted);
         }
         Map<ReportedTest, RunawayTest> suspects = runaways.failedIn(result);
         if (checked.addAll(suspects.keySet())) {
             // counted code needs more stack, memory and time
             TestSelection plain = TestSelection.ordinary(wanted.modules(), wanted.classes(), Optional.empty());
-            BuildResult again = builds.run(step, commit, plain.without(excluded));
+            BuildResult again = builds.run("to try old tests without the agent", commit, plain.without(excluded));
             found.putAll(again.breakdown().isPresent() ? suspects : runaways.failedIn(again));
         }
         return result;

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * regression. So are the tests that the build has retried, and those whose counts were lost.
  */
 public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
-    private static final String CHECKING = "checking the failed tests of";
+    private static final String CHECKING = "to try failed tests without the agent";
 
     /**
      * @param counts the folders that have counts files, by module
@@ -47,18 +47,18 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
      * @throws LaunchException if a module could not be counted, and no other has any tests
      */
     public CountedSuites count() throws LaunchException, IOException, InterruptedException {
-        return count(/* inShard= */ false);
+        return count("to count the tests", /* inShard= */ false);
     }
 
     /** The same. A shard may have got only tests that cannot be counted, which is no error if a module finishes. */
-    public CountedSuites count(boolean inShard) throws LaunchException, IOException, InterruptedException {
-        return requireTests(countWhatRuns(inShard), inShard, "");
+    public CountedSuites count(String why, boolean inShard) throws LaunchException, IOException, InterruptedException {
+        return requireTests(countWhatRuns(why, inShard), inShard, "");
     }
 
     /** The same for the base. It may be broken if the change cannot affect the product, and so needs no check. */
-    public CountedSuites countBase(boolean inShard, ChangedFiles files)
+    public CountedSuites countBase(String why, boolean inShard, ChangedFiles files)
             throws LaunchException, IOException, InterruptedException {
-        CountedSuites counted = countWhatRuns(inShard);
+        CountedSuites counted = countWhatRuns(why, inShard);
         return files.areTestsOrDocuments()
                 ? counted
                 : requireTests(
@@ -78,9 +78,10 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
         return requireTests(complete(first, plain.isPresent() ? Run.of(plain.get()) : Run.NONE, inShard), inShard, "");
     }
 
-    private CountedSuites countWhatRuns(boolean inShard) throws LaunchException, IOException, InterruptedException {
+    private CountedSuites countWhatRuns(String why, boolean inShard)
+            throws LaunchException, IOException, InterruptedException {
         BuildResult first = builds.run(
-                "testing",
+                why,
                 commit,
                 TestSelection.ordinary(
                         List.of(), Set.of(), agent(/* longTimeouts= */ false, /* skipsFailures= */ false)));
@@ -126,7 +127,7 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
                 .filter(test -> plain.timedOut().stream().noneMatch(test::isInClassOf))
                 .toList();
         Run second = again(
-                "repeating tests of",
+                "to repeat incomplete counts",
                 first,
                 due,
                 agent(/* longTimeouts= */ true, statuses.containsValue(TestStatus.RETRIED)));
@@ -158,13 +159,17 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
      * @throws LaunchException if the commit does not build, or the tests of a module break down
      */
     Map<String, SuiteCost> recount(
-            List<Path> folders, Collection<String> classes, Collection<String> excluded, boolean longTimeouts)
+            String why,
+            List<Path> folders,
+            Collection<String> classes,
+            Collection<String> excluded,
+            boolean longTimeouts)
             throws LaunchException, IOException, InterruptedException {
         if (folders.isEmpty()) {
             return Map.of();
         }
         BuildResult result = builds.run(
-                "repeating tests of",
+                why,
                 commit,
                 TestSelection.ordinary(folders, classes, agent(longTimeouts, /* skipsFailures= */ false))
                         .without(excluded));
@@ -186,9 +191,9 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
                 "timeouts=" + (longTimeouts ? "long" : "usual"), "failures=" + (skipsFailures ? "skip" : "count")));
     }
 
-    private Run again(String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
+    private Run again(String why, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException {
-        return tests.isEmpty() ? Run.NONE : Run.of(runClasses(step, first, tests, agent));
+        return tests.isEmpty() ? Run.NONE : Run.of(runClasses(why, first, tests, agent));
     }
 
     /** Runs the classes of some tests of another run without the agent. */
@@ -198,15 +203,15 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
     }
 
     private BuildResult runClasses(
-            String step, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
+            String why, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException {
         List<Path> modules =
                 first.folders(tests.stream().map(ReportedTest::module).toList());
         BuildResult result =
-                builds.run(step, commit, TestSelection.ordinary(modules, ReportedTest.classesOf(tests), agent));
+                builds.run(why, commit, TestSelection.ordinary(modules, ReportedTest.classesOf(tests), agent));
         if (result.breakdown().isEmpty() && !tests.stream().allMatch(TestOutcomes.of(result)::hasClassOf)) {
             // the build reaches a test only through another class, such as a suite
-            result = builds.run(step, commit, TestSelection.ordinary(modules, Set.of(), agent));
+            result = builds.run(why, commit, TestSelection.ordinary(modules, Set.of(), agent));
         }
         return result;
     }
@@ -231,7 +236,10 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
         }
         List<Path> modules = first.folders(Stream.concat(outcomes.ran().map(ReportedTest::module), crashed.stream())
                 .collect(Collectors.toSet()));
-        return Run.of(builds.run(CHECKING, commit, TestSelection.ordinary(modules, Set.of(), Optional.empty())));
+        return Run.of(builds.run(
+                "to try all tests without the agent",
+                commit,
+                TestSelection.ordinary(modules, Set.of(), Optional.empty())));
     }
 
     private static Map<String, Trouble> troubles(BuildResult first, Run plain) {

@@ -79,6 +79,16 @@ class ProgressTest {
     }
 
     @Test
+    void leavesTheStepOnATerminalWhileABuildPrintsItsOwnOutput() {
+        show(true, 80);
+        progress.step("running your build");
+        progress.step("");
+        runUntil(3);
+
+        assertThat(lines()).containsExactly("postage: [0:00] running your build");
+    }
+
+    @Test
     void doesNotOverwriteAnUnfinishedLineOfAProgram() {
         show(true, 80);
         progress.step("measuring");

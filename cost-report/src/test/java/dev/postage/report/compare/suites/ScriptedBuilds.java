@@ -52,6 +52,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     /** Each run so far: the commit, {@code plain} if it had no agent, and the tests that ran. */
     final List<String> runs = new ArrayList<>();
 
+    /** What the user was told about each of those runs. */
+    final List<String> reasons = new ArrayList<>();
+
     private final Path folder;
     private final Map<String, String> script;
     private final Set<Commit> tested = new HashSet<>();
@@ -97,14 +100,15 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
 
     /** The same as one shard, whose script has only its own tests. It may name another {@code commit}. */
     ReportDocument compare(Optional<Shard> shard) throws Exception {
-        CountedSuites now = counter(NOW).count(shard.isPresent());
+        CountedSuites now = counter(NOW).count("", shard.isPresent());
         ChangedFiles files = new ChangedFiles(Stream.ofNullable(script.get("files"))
                 .flatMap(paths -> Stream.of(paths.split(" ", 0)))
                 .toList());
-        CountedSuites base = counter(BASE).countBase(shard.isPresent(), files);
+        CountedSuites base = counter(BASE).countBase("", shard.isPresent(), files);
         MovedTests moved = new MovedTests(SavedSuites.of(base), now);
         SavedSuites before = shard.isPresent() ? moved.followed().withModulesOf(now) : moved.followed();
         runs.clear();
+        reasons.clear();
         baseIsBuilt = !script.containsKey("cached");
         String options = script.getOrDefault("options", "");
         Set<String> unchanged = testsOf(NOW).stream()
@@ -225,7 +229,8 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
     }
 
     @Override
-    public BuildResult run(String step, Commit commit, TestSelection selection) throws IOException {
+    public BuildResult run(String why, Commit commit, TestSelection selection) throws IOException {
+        reasons.add(why);
         baseIsBuilt |= commit.equals(BASE);
         beganWithAllOldTests |=
                 runs.isEmpty() && commit.equals(MIXED) && selection.classes().isEmpty();

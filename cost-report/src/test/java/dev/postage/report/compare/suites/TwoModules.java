@@ -15,17 +15,17 @@ import java.util.stream.Stream;
 /** The builds of a project with two scripted modules, which must have different names. */
 record TwoModules(ScriptedBuilds first, ScriptedBuilds second) implements Builds {
     @Override
-    public BuildResult run(String step, Commit commit, TestSelection selection) throws IOException {
+    public BuildResult run(String why, Commit commit, TestSelection selection) throws IOException {
         if (selection.modules().size() == 1) {
             boolean inFirst = selection
                     .modules()
                     .get(0)
                     .getParent()
                     .equals(first.build(ScriptedBuilds.NOW).get(0).folder().getParent());
-            return (inFirst ? first : second).run(step, commit, selection);
+            return (inFirst ? first : second).run(why, commit, selection);
         }
-        BuildResult one = first.run(step, commit, selection);
-        BuildResult other = second.run(step, commit, selection);
+        BuildResult one = first.run(why, commit, selection);
+        BuildResult other = second.run(why, commit, selection);
         return new BuildResult(
                 both(one.modules(), other.modules()),
                 List.of(),
