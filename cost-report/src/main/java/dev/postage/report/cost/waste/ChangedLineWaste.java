@@ -120,7 +120,7 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
         return new OwnCall(Optional.empty(), 0, key, site, counts.extra(MethodCost.ENTRIES), counts, frames);
     }
 
-    /** Tests provoke errors on purpose, so only an exception that the method swallows in nearly every call counts. */
+    /** Tests provoke errors on purpose, so a swallowed exception must be repeated, or come with nearly every call. */
     private Stream<Occurrence> caughtExceptions(List<OwnCall> calls) {
         return calls.stream()
                 .filter(call -> call.inclusive().extra("exceptions.frames") > 0 && !call.calls(LOOK_UP))
@@ -131,7 +131,7 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                         call.inclusive().extra(InclusiveCost.THROWN)
                                 - cost.total().extra(InclusiveCost.THROWN),
                         call.inclusive()))
-                .filter(each -> 10 * each.times() >= 9 * cost.calls());
+                .filter(each -> each.times() >= WasteMatchers.MIN_REPEATS || 10 * each.times() >= 9 * cost.calls());
     }
 
     /** The agent counts the search as class loading, so its cost is unknown. */
@@ -152,7 +152,7 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
     /** Tests take rare branches often, so half of the calls suffice. System calls and exceptions cost more than their instructions. */
     private boolean matters(WasteRule rule, Occurrence waste) {
         boolean computes = rule == WasteRule.REBUILT_OBJECT || rule == WasteRule.UNUSED_LOG_MESSAGE;
-        return 2 * waste.times() >= cost.calls()
+        return (rule == WasteRule.ROUTINE_EXCEPTION ? 10 : 2) * waste.times() >= cost.calls()
                 && (!computes || waste.cost().instructions() >= WasteRule.MIN_COST * waste.times());
     }
 }

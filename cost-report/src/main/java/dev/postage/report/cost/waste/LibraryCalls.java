@@ -102,7 +102,7 @@ public record LibraryCalls(
                         .thenComparingInt(frame -> -frame.depth()))
                 .map(frame -> describe(frame.method()).orElseThrow() + ", which waits for "
                         + Math.round((double) frame.inclusive().extra(ROUND_TRIPS) / messages)
-                        + " round trips per message");
+                        + " round trips per message" + new ApiBoundary(frames, jars).remark(ROUND_TRIPS));
     }
 
     /** Of the library methods that have most of a cost on all paths, the one that leaves least to the others. */

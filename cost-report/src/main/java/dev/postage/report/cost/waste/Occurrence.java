@@ -29,7 +29,9 @@ record Occurrence(LineCost place, LineCost payer, String problem, String remedy,
 
     Waste asWaste(WasteRule rule, long messages, String unit) {
         long each = Math.round((double) times / messages);
-        String once = 10 * times >= 9 * messages ? " for each " + unit : " each time";
+        String rarely = " " + times + (times == 1 ? " time in " : " times in ") + messages + " " + unit + "s";
+        String usually = 10 * times >= 9 * messages ? " for each " + unit : " each time";
+        String once = rule == WasteRule.ROUTINE_EXCEPTION && 10 * times < 9 * messages ? rarely : usually;
         String description = problem + (each > 1 ? ", " + each + " times per " + unit : once);
         Optional<LineCost> elsewhere = Optional.of(payer).filter(line -> !line.equals(place));
         return new Waste(

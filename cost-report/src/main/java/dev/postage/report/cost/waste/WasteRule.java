@@ -21,8 +21,8 @@ public enum WasteRule {
             WasteMatchers::rebuiltObjects),
     ROUTINE_EXCEPTION(
             "routine-exception",
-            "Your code, or a method that it calls, throws an exception with a stack trace for each"
-                    + " message that succeeds.",
+            "Your code, or a method that it calls, throws an exception with a stack trace for at least"
+                    + " one in ten messages that succeed.",
             WasteMatchers::exceptions),
     CALL_IN_LOOP(
             "call-in-loop",
@@ -79,7 +79,7 @@ public enum WasteRule {
     private Stream<Waste> find(WasteMatchers tree) {
         return occurrences(tree)
                 // anything rarer is probably a cache miss or a real error
-                .filter(each -> 10 * each.times() >= 9 * tree.messages())
+                .filter(each -> 10 * each.times() >= (this == ROUTINE_EXCEPTION ? 1 : 9) * tree.messages())
                 .filter(each -> matters(each, tree, Counts::instructions)
                         || matters(each, tree, counts -> counts.extra(TimeEstimate.LABEL)))
                 .map(each -> each.asWaste(this, tree.messages(), "message"));

@@ -62,16 +62,25 @@ final class ChangedLineWasteTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 0, true", "8, 0, false", "10, 10, false"})
-    void reportsAnExceptionOnlyIfNearlyEveryCallSwallowsIt(long thrown, long escaped, boolean reported) {
+    @CsvSource({
+        "9, 0, 10, for each call",
+        "3, 0, 30, 3 times in 30 calls",
+        "3, 0, 31,",
+        "2, 0, 10,",
+        "2, 0, 2, for each call",
+        "10, 10, 10,"
+    })
+    void reportsTheExceptionsThatAMethodKeepsSwallowing(long thrown, long escaped, long calls, String often) {
         call(
                 7,
                 "java.lang.Integer#parseInt",
                 10,
                 MethodCost.event(InclusiveCost.THROWN, thrown).plus(MethodCost.event("exceptions.frames", 200)));
-        total = total.plus(MethodCost.event(InclusiveCost.THROWN, escaped));
+        total = MethodCost.event(MethodCost.ENTRIES, calls).plus(MethodCost.event(InclusiveCost.THROWN, escaped));
 
-        assertThat(waste().find()).map(Waste::rule).isEqualTo(reported ? List.of("routine-exception") : List.of());
+        assertThat(waste().find())
+                .map(Waste::problem)
+                .isEqualTo(often == null ? List.of() : List.of("Throws and catches an exception " + often));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.postage.report.cost.waste;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.code.loops.ListSearches;
@@ -46,7 +47,7 @@ final class WasteRuleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 50, 1", "8, 50, 0", "10, 0, 0"})
+    @CsvSource({"10, 50, 1", "1, 50, 1", "0, 50, 0", "10, 0, 0"})
     void findsARoutineExceptionWithAStackTrace(int thrown, int frames, int findings) {
         below(
                 call("java.lang.Integer#parseInt", 10, work(100)),
@@ -173,6 +174,22 @@ final class WasteRuleTest {
                 .containsExactly("Column.lookUpType (lib.jar), which waits for 20 round trips per message");
     }
 
+    @ParameterizedTest
+    @CsvSource({"driver.Statement#describe", "pool.Wrapper#describe driver.Statement#describe"})
+    void namesTheCallBetweenTwoLibrariesThatWaitsForEachRow(String path) {
+        int rows = call("lib.Rows#writeAll", 10, work(100));
+        int frame = below(rows, "lib.Column#setNull", work(100));
+        for (String method : (path + " driver.Session#execute").split(" ", -1)) {
+            frame = below(frame, method, work(100));
+        }
+        below(frame, "net.WireStream#fill", work("socket.roundtrips", 200));
+        exchanges(rows, 10);
+
+        assertThat(libraries().hotSpots(10).values())
+                .singleElement(STRING)
+                .endsWith("20 round trips per message. They happen where Column.setNull calls Statement.describe");
+    }
+
     private void exchanges(int caller, int times) {
         below(below(caller, "lib.Session#execute", work(100)), "lib.WireStream#fill", work("socket.roundtrips", times));
     }
@@ -196,7 +213,8 @@ final class WasteRuleTest {
     private LibraryCalls libraries() {
         return new LibraryCalls(
                 new CallTree(calls),
-                type -> type.startsWith("lib.") ? Optional.of("lib.jar") : Optional.empty(),
+                type -> Optional.of(type.split("[.]", 2)[0] + ".jar")
+                        .filter(jar -> jar.matches("(lib|pool|driver|net).*")),
                 method -> code);
     }
 
