@@ -22,6 +22,7 @@ class ManualLinksTest {
     private static final Set<String> NOT_OURS = Set.of(".git", "target", "node_modules");
     private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```|`[^`\n]*`");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
+    private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+?) *$");
 
     @Test
@@ -46,15 +47,23 @@ class ManualLinksTest {
         long words = 0;
         for (Path page : pages()) {
             if (page.getParent().equals(ROOT.resolve("docs"))) {
-                words += Pattern.compile("\\S+")
-                        .matcher(Files.readString(page))
-                        .results()
-                        .count();
+                words += words(page);
             }
         }
         assertThat(words).as("special cases belong in docs/reference").isBetween(1L, 6_000L);
         assertThat(Files.readString(ROOT.resolve("README.md")).split("\\s+", -1))
                 .hasSizeLessThanOrEqualTo(750);
+    }
+
+    @Test
+    void theWholeManualStaysShort() throws IOException {
+        long words = words(ROOT.resolve("README.md"));
+        for (Path page : pages()) {
+            if (page.startsWith(ROOT.resolve("docs"))) {
+                words += words(page);
+            }
+        }
+        assertThat(words).as("say each thing on one page only").isLessThan(70_000L);
     }
 
     /** Without the script's JVM options, Postage takes more than twice the processor time. */
@@ -66,6 +75,11 @@ class ManualLinksTest {
                     .as(page.toString())
                     .noneMatch(Pattern.compile("-jar \\S*postage\\.jar").asPredicate());
         }
+    }
+
+    /** Counts as {@code wc -w} does. */
+    private static long words(Path page) throws IOException {
+        return WORD.matcher(Files.readString(page)).results().count();
     }
 
     private static List<Path> pages() throws IOException {
