@@ -23,8 +23,10 @@ public final class LimitFormatter {
     /**
      * The right-hand side of a limit in words, such as {@code 30 % more}. Of a percentage and an amount, it gives the
      * one that allows more from this baseline.
+     *
+     * @param unit what the costs are averaged over, such as {@code message}
      */
-    public static String inWords(Limit limit, Optional<Amount> baseline) {
+    public static String inWords(Limit limit, Optional<Amount> baseline, String unit) {
         if (!(limit.bound() instanceof Bound.Growth growth)
                 || limit.complexity().isPresent()) {
             return bound(limit);
@@ -38,11 +40,14 @@ public final class LimitFormatter {
         String amount = limit.measure().id().type().isTime()
                 ? Durations.of(floor)
                 : Numbers.fixed(floor, Math.max(0, floor.scale()), RoundingMode.UNNECESSARY);
-        return baseline.map(before ->
-                                Numbers.value(before).abs().multiply(percent).movePointLeft(2))
-                        .map(byShare -> byShare.compareTo(floor) < 0 ? amount : share)
-                        .orElse(share + " or " + amount)
-                + " more";
+        BigDecimal[] oneIn = BigDecimal.ONE.divideAndRemainder(floor);
+        String more = floor.compareTo(BigDecimal.ONE) < 0 && oneIn[1].signum() == 0
+                ? "1 more in " + PlainText.counted(oneIn[0].longValue(), unit)
+                : amount + " more";
+        return baseline.map(
+                        before -> Numbers.value(before).abs().multiply(percent).movePointLeft(2))
+                .map(byShare -> byShare.compareTo(floor) < 0 ? more : share + " more")
+                .orElse(share + " or " + more);
     }
 
     /** The right-hand side of a limit, such as {@code +5%}. */

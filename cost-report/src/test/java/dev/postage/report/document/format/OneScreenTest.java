@@ -54,7 +54,7 @@ final class OneScreenTest {
         assertFits(TerminalReport.render(report, false));
         assertFits(TestOutput.render(report));
         assertThat(Printed.verbose(report))
-                .containsPattern("sql.statements .* 0.2 more")
+                .containsPattern("sql.statements .* 1 more in 5 messages")
                 .containsPattern("waits.micros .* 50 % more")
                 .containsPattern("handoffs .* 10 % more")
                 .containsPattern("retained.bytes .* 10 % more")

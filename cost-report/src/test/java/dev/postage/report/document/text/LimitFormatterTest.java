@@ -15,7 +15,9 @@ final class LimitFormatterTest {
             +300%+50000 | 20000 | 300 % more
             +300%+50000 | 100   | 50,000 more
             +300%+50000 |       | 300 % or 50,000 more
-            +0%+0.2     | 5     | 0.2 more
+            +0%+0.2     | 5     | 1 more in 5 runs
+            +0%+0.3     | 5     | 0.3 more
+            +0%+1       | 5     | 1 more
             +0%         | 5     | no more
             -10%        | 5     | 10 % less
             12          | 5     | 12
@@ -23,7 +25,7 @@ final class LimitFormatterTest {
     void saysThePartOfALimitThatDecides(String bound, Long before, String words) throws LimitException {
         Optional<Amount> baseline = Optional.ofNullable(before).map(total -> new Amount(total, 1));
 
-        assertThat(LimitFormatter.inWords(ScopedLimit.parse("*:bytes<=" + bound).limit(), baseline))
+        assertThat(LimitFormatter.inWords(ScopedLimit.parse("*:bytes<=" + bound).limit(), baseline, "run"))
                 .isEqualTo(words);
     }
 }

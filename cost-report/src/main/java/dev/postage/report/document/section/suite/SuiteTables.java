@@ -205,7 +205,7 @@ final class SuiteTables {
             // the results of earlier releases have only the allowed value
             LimitSections.addValues(row, check.measure(), check.outcome(), numbers)
                     .numbers(check.limit()
-                            .map(limit -> LimitFormatter.inWords(limit, check.baseline()))
+                            .map(limit -> LimitFormatter.inWords(limit, check.baseline(), "run"))
                             .orElse(numbers.allowed()));
         }
         return table;

@@ -119,7 +119,7 @@ public final class LimitSections {
         // the value of the option would repeat the limit
         row.add(
                         unfamiliar
-                                ? Cell.text(LimitFormatter.inWords(limit, check.before()))
+                                ? Cell.text(LimitFormatter.inWords(limit, check.before(), "message"))
                                 : Cell.code(LimitFormatter.limit(limit)))
                 .text(LimitFormatter.origin(limit.origin()).replaceFirst("(?s)^(--limit) .*", "$1"));
     }
