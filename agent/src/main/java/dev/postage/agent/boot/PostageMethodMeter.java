@@ -191,7 +191,8 @@ public final class PostageMethodMeter extends PostageMethodRows {
         int frame = stack[top];
         int row = frame >> FLAG_BITS;
         if (isExclusive(frame)) {
-            cells[row + FIRST_USES] += stopCharging() || (frame & OUTERMOST) == 0 ? 0 : 1;
+            boolean charged = stopCharging();
+            cells[row + FIRST_USES] += charged || (frame & OUTERMOST) == 0 ? 0 : 1;
         } else if ((frame & OUTERMOST) != 0) {
             charge(top, cells);
         }
@@ -257,10 +258,11 @@ public final class PostageMethodMeter extends PostageMethodRows {
         starts[frame * TOTALS + 2] = arrayBytes;
     }
 
-    /** Charges the exclusive frame on top. Returns false if its work was a first use, and is therefore dropped. */
+    /** Charges the exclusive frame on top. Returns false if its work was a first use, and is therefore kept apart. */
     private boolean stopCharging() {
         if (oneTimeSteps >= ONE_TIME_STEPS_OF_FIRST_USE) {
             cells[(stack[top] >> FLAG_BITS) + COMPILING] = compilingBefore;
+            cells[(stack[top] >> FLAG_BITS) + FIRST_USES] += (instructions - starts[top * TOTALS]) << FIRST_USE_BITS;
             return false;
         }
         charge(top, cells);

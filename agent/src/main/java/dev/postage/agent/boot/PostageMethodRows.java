@@ -29,8 +29,11 @@ public abstract class PostageMethodRows {
     /** The instructions of the regular expression compiler, which are among the {@link #INSTRUCTIONS} too. */
     public static final int COMPILING = 13;
 
-    /** How many of its calls were not charged, because they set up a library. */
+    /** How many of its calls were not charged, because they set up a library; above that, their instructions. */
     public static final int FIRST_USES = 14;
+
+    /** The bits of that column that count the calls. The two numbers share it, because a wider row would be slower. */
+    public static final int FIRST_USE_BITS = 26;
 
     /** Its instructions without its callees; only by line, and only in a meter that may become background work. */
     public static final int OWN = 15;

@@ -31,6 +31,9 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
     /** A call set up a library, and its instructions and objects are left out; only with {@code methods=lines}. */
     public static final String FIRST_USES = "first.uses";
 
+    /** Those instructions, without class loading and static initialisers. */
+    public static final String IN_FIRST_USES = "first.uses.instructions";
+
     /**
      * The bytes of the arrays that it allocated. Most other objects only get their size when the counts are written.
      */

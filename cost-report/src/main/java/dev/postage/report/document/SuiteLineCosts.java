@@ -1,5 +1,6 @@
 package dev.postage.report.document;
 
+import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.suite.TestedLines;
 import dev.postage.report.cost.waste.Waste;
 import java.util.List;
@@ -12,15 +13,17 @@ import java.util.List;
  * @param advice the work that could be avoided, the most expensive first
  * @param methods all lines of the methods that matter, the most important method first
  * @param hotMethods each with its cost in all tests, and in the one in which a call costs most
+ * @param oneTime the calls and methods that are left out, because they include one-time work; the most expensive first
  */
 public record SuiteLineCosts(
         @AtLeast(0) long instructions,
         List<TestedLines.Line> costliest,
         @OmittedIfEmpty List<Waste> advice,
         @OmittedIfEmpty List<MethodLines> methods,
-        @OmittedIfEmpty List<HotMethod> hotMethods) {
+        @OmittedIfEmpty List<HotMethod> hotMethods,
+        @OmittedIfEmpty List<LineCost> oneTime) {
 
     public SuiteLineCosts with(List<HotMethod> hot) {
-        return new SuiteLineCosts(instructions, costliest, advice, methods, hot);
+        return new SuiteLineCosts(instructions, costliest, advice, methods, hot, oneTime);
     }
 }

@@ -81,7 +81,15 @@ final class CompareFirstLookIT {
                         "Only in PacketsTest.sums.",
                         "Production may",
                         "postage compare HEAD")
-                .doesNotContain("Packets.java:2", "Packets.java:12", "Packets.parse", "PacketsTest.java");
+                .containsPattern("Saves at least \\d\\d % of this method's instructions")
+                .doesNotContain("Packets.java:2", "PacketsTest.java");
+        String[] parts = out.split("Left out of the shares", 2);
+        assertThat(parts[0]).doesNotContain("Packets.java:12", "Packets.parse");
+        assertThat(parts[1]).contains("Packets.java:12");
+        assertThat(lines().oneTime())
+                .filteredOn(line -> line.method().equals("parse"))
+                .singleElement()
+                .matches(line -> line.counts().instructions() > 1_000);
 
         shop.write("src/main/java/Packets.java", PACKETS.formatted("BLANKS.matcher(dump).replaceAll(\"\")"));
         assertThat(shop.postage("compare", "HEAD").ends(0).out())

@@ -144,8 +144,12 @@ public final class MethodMeters {
             System.arraycopy(cells, start, row, 0, row.length);
             meter.addTally(start, row);
             if (start > 0 && isFree(row)) {
-                addFreeCalls((int) (entry >> ROW_BITS), row[PostageMethodMeter.CALLS]);
-                continue;
+                if (row[PostageMethodMeter.FIRST_USES] == 0) {
+                    addFreeCalls((int) (entry >> ROW_BITS), row[PostageMethodMeter.CALLS]);
+                    continue;
+                }
+                // the patterns and files of a first use are no waste
+                Arrays.fill(row, PostageMethodMeter.PATTERNS, PostageMethodMeter.FIRST_USES, 0);
             }
             // a running thread may have spoilt an open call
             if (start > 0
@@ -234,6 +238,11 @@ public final class MethodMeters {
             Map<String, Long> events = new HashMap<>();
             for (next = first + CodeUse.ROW; next < rows.length && column(rows[next]) != 0; next += CodeUse.ROW) {
                 events.put(EVENTS.get(column(rows[next]) - PostageMethodMeter.DEFERRED), rows[next + 1]);
+            }
+            Long firstUses = events.get(InclusiveCost.FIRST_USES);
+            if (firstUses != null) {
+                events.put(InclusiveCost.FIRST_USES, firstUses & ((1L << PostageMethodMeter.FIRST_USE_BITS) - 1));
+                events.put(InclusiveCost.IN_FIRST_USES, firstUses >>> PostageMethodMeter.FIRST_USE_BITS);
             }
             MethodName name = names.get((int) (rows[first] >> COLUMN_BITS));
             costs.add(new InclusiveCost(name, rows[first + 1], rows[first + 2], rows[first + 3], events));

@@ -3,7 +3,7 @@ package dev.postage.report.compare.methods;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.changes.EditedMethod;
-import dev.postage.report.cost.lines.Actions;
+import dev.postage.report.cost.code.classes.LogArguments;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.waste.ChangedLineWaste;
@@ -25,6 +25,7 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Describes one edited method for the report.
@@ -64,12 +65,17 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 waste.map(each -> new ChangedMethod.Remedy(
                                 each.rule(), each.line().line(), each.problem() + ".", each.remedy()))
                         .toList(),
-                source);
+                source,
+                method.code());
     }
 
     /** @param lines whether each of its lines has changed */
     ChangedMethod build(
-            ChangedCode code, Map<Integer, Boolean> lines, List<ChangedMethod.Remedy> advice, Optional<String> source) {
+            ChangedCode code,
+            Map<Integer, Boolean> lines,
+            List<ChangedMethod.Remedy> advice,
+            Optional<String> source,
+            List<MethodNode> bytecode) {
         Optional<DoublingRule> lead = rules.stream().findFirst();
         Optional<MetricId> doubled = lead.flatMap(rule -> rule.doubled(key));
         Map<SourceSite, Counts> sites =
@@ -86,7 +92,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 Optional.empty(),
                 lines.keySet().stream()
                         .sorted()
-                        .map(number -> line(number, lines.get(number), sites))
+                        .map(number -> line(number, lines.get(number), sites, bytecode))
                         .toList(),
                 advice,
                 source);
@@ -136,7 +142,8 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
         return showsComparison(work, key) ? work.after(key) : work.all().getOrDefault(key, MethodCost.NONE);
     }
 
-    private static ChangedMethod.Line line(int number, boolean changed, Map<SourceSite, Counts> sites) {
+    private static ChangedMethod.Line line(
+            int number, boolean changed, Map<SourceSite, Counts> sites, List<MethodNode> code) {
         Counts sum = sites.keySet().stream()
                 .filter(site -> site.line() == number)
                 .map(sites::get)
@@ -145,7 +152,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
         return new ChangedMethod.Line(
                 number,
                 changed,
-                call.map(Actions::describeCall).orElse(""),
+                call.map(site -> LogArguments.describeCall(site, () -> code)).orElse(""),
                 call.map(site -> sites.get(site).extra(MethodCost.ENTRIES)).orElse(0L),
                 sum.instructions(),
                 sum.blocks());

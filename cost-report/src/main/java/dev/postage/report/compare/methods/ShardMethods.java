@@ -62,7 +62,7 @@ public final class ShardMethods {
                     .collect(Collectors.toMap(
                             ChangedMethod.Line::line, ChangedMethod.Line::changed, Boolean::logicalOr));
             return ChangedMethodBuilder.of(key, rules, strict)
-                    .build(first.code(), lines, advice(rows.get(key)), first.source());
+                    .build(first.code(), lines, advice(rows.get(key)), first.source(), List.of());
         }));
     }
 

@@ -53,6 +53,7 @@ public final class Actions {
             case SourceSite.CONCATENATION -> "concatenates strings";
             case SourceSite.LAMBDA -> "creates a lambda";
             case SourceSite.SUPER, SourceSite.THIS -> "calls " + action + "(...)";
+            case "PrintStream.println", "PrintStream.printf" -> "prints to System.out or another stream";
             default -> "calls " + action;
         };
     }

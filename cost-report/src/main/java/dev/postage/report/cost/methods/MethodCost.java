@@ -29,6 +29,9 @@ public record MethodCost(Counts total, Map<SourceSite, Counts> sites) {
     /** The label of the estimated instructions in the project's own callee, which a call's cost by line leaves out. */
     public static final String IN_CALLEE = "callee.instructions";
 
+    /** The label of the instructions in the method that a saving is in, with its callees. */
+    public static final String IN_METHOD = "method.instructions";
+
     /** The labels of the operations that verdicts look at. */
     public static final List<String> OPERATIONS = List.of("sql.statements", "http.calls");
 

@@ -5,6 +5,7 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.LogArguments;
+import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
@@ -44,6 +45,14 @@ final class LogArgumentCosts {
                     }
                 }));
         return cost.plus(new MethodCost(Counts.ZERO, added));
+    }
+
+    /** The instructions of the methods of that name, and of their lambdas. */
+    List<MethodNode> codeOf(String className, String method) {
+        return Stream.ofNullable(classes.get(className))
+                .flatMap(type -> type.parse().methods.stream())
+                .filter(each -> LineCollector.sourceName(each.name).equals(method))
+                .toList();
     }
 
     private Stream<SourceSite> argumentsOf(SourceSite log, EditedMethod method) {

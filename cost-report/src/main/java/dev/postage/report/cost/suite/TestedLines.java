@@ -4,6 +4,7 @@ import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.code.changes.EditedMethod;
+import dev.postage.report.cost.code.classes.LogArguments;
 import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.lines.LineCollector;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * Adds up what the lines of the main code cost in all rows of a suite that was counted with the agent option
  * {@code methods=lines}. A line pays for the JDK and library code that it calls. Only calls have lines, so a method's
- * own instructions are one entry. One-time work is left out.
+ * own instructions are one entry. One-time work is kept apart.
  */
 public final class TestedLines {
 
@@ -45,9 +46,15 @@ public final class TestedLines {
     private final Map<Entry, Sum> lineOfCall = new HashMap<>();
     private final Map<Place, Sum> lines = new HashMap<>();
     private final Map<MethodKey, Sum> ownInstructions = new HashMap<>();
+    private final Map<LineCost, Counts> leftOut = new HashMap<>();
 
     /** @param wholeMethod whether it stands for the own instructions of a method with several lines */
-    private record Place(String className, String method, String file, int line, boolean wholeMethod) {}
+    private record Place(String className, String method, String file, int line, boolean wholeMethod) {
+        LineCost costing(String description, Counts cost) {
+            return new LineCost(
+                    className, LineCollector.steadyName(method), file, line, description, cost, Optional.empty());
+        }
+    }
 
     private static final class Sum {
         final List<Entry> calls = new ArrayList<>();
@@ -120,7 +127,13 @@ public final class TestedLines {
         Set<Sum> touched = new HashSet<>();
         for (InclusiveCost raw : costs) {
             Entry entry = metered.entryOf(raw);
-            if (mainClasses.contains(raw.method().className()) && !oneTime.includes(row, entry)) {
+            boolean once = oneTime.includes(row, entry);
+            long apart = raw.events().getOrDefault(InclusiveCost.IN_FIRST_USES, 0L) + (once ? raw.instructions() : 0);
+            if (mainClasses.contains(raw.method().className()) && entry.site.isPresent() && apart > 0) {
+                long calls = once ? raw.entries() : raw.events().getOrDefault(InclusiveCost.FIRST_USES, 0L);
+                leaveOut(placeOf(entry, raw.method()), Actions.describeCall(entry.site.get()), calls, apart);
+            }
+            if (mainClasses.contains(raw.method().className()) && !once) {
                 entry.cost = entry.cost.plus(MethodCost.countsOf(raw));
                 if (entry.site.isPresent()) {
                     charge(lineOf(entry, raw.method()), raw.instructions(), raw.blocks(), touched);
@@ -131,6 +144,8 @@ public final class TestedLines {
             if (main.containsKey(use.code()) && !oneTime.includesOwnWork(row, use.code())) {
                 Sum sum = ownInstructions.computeIfAbsent(use.code(), this::lineOf);
                 charge(sum, use.cost().instructions(), use.cost().blocks(), touched);
+            } else if (main.containsKey(use.code())) {
+                leaveOut(placeOf(use.code()), "", 1, use.cost().instructions());
             }
         }
         // boxed once, for all lines
@@ -148,6 +163,11 @@ public final class TestedLines {
         }
     }
 
+    private void leaveOut(Place place, String description, long calls, long instructions) {
+        Counts cost = new Counts(instructions, 0, 0).plus(MethodCost.event(MethodCost.ENTRIES, Math.max(1, calls)));
+        leftOut.merge(place.costing(description, Counts.ZERO), cost, Counts::plus);
+    }
+
     private static void charge(Sum sum, long instructions, long objects, Set<Sum> touched) {
         sum.instructions += instructions;
         sum.objects += objects;
@@ -157,29 +177,32 @@ public final class TestedLines {
 
     private Sum lineOf(Entry call, MethodName method) {
         return lineOfCall.computeIfAbsent(call, key -> {
-            SourceSite site = call.site.orElseThrow();
-            int number = site.line() == 0 && main.containsKey(call.method)
-                    ? numbersOf(main.get(call.method)).min().orElse(0)
-                    : site.line();
-            Sum line = lines.computeIfAbsent(
-                    new Place(method.className(), method.name(), site.file(), number, false), any -> new Sum());
+            Sum line = lines.computeIfAbsent(placeOf(call, method), any -> new Sum());
             line.calls.add(call);
             return line;
         });
     }
 
     private Sum lineOf(MethodKey method) {
-        MethodCode code = main.get(method);
-        Sum sum = lines.computeIfAbsent(
-                new Place(
-                        method.className(),
-                        LineCollector.sourceName(method.name()),
-                        code.sourceFile(),
-                        numbersOf(code).min().orElse(0),
-                        numbersOf(code).count() > 1),
-                any -> new Sum());
+        Sum sum = lines.computeIfAbsent(placeOf(method), any -> new Sum());
         sum.method = Optional.of(SourceNames.stable(method));
         return sum;
+    }
+
+    private Place placeOf(Entry call, MethodName method) {
+        SourceSite site = call.site.orElseThrow();
+        int number = site.line() == 0 && main.containsKey(call.method)
+                ? numbersOf(main.get(call.method)).min().orElse(0)
+                : site.line();
+        return new Place(method.className(), method.name(), site.file(), number, false);
+    }
+
+    private Place placeOf(MethodKey method) {
+        MethodCode code = main.get(method);
+        String name = LineCollector.sourceName(method.name());
+        int first = numbersOf(code).min().orElse(0);
+        boolean several = numbersOf(code).count() > 1;
+        return new Place(method.className(), name, code.sourceFile(), first, several);
     }
 
     /** Kotlin checks a function's arguments in instructions that have no line. */
@@ -201,25 +224,33 @@ public final class TestedLines {
                 .toList();
     }
 
-    private static Line line(Place place, Sum sum, Map<MethodKey, MethodCost> methods) {
+    /** The calls and methods that {@link #lines} leaves out, the most expensive first, with their {@link MethodCost#ENTRIES}. */
+    public List<LineCost> oneTimeLines() {
+        return leftOut.entrySet().stream()
+                .map(line -> line.getKey().with(line.getKey().description(), line.getValue(), Optional.empty()))
+                .sorted(Comparator.comparingLong(
+                                (LineCost line) -> -line.counts().instructions())
+                        .thenComparing(line -> line.position() + line.description()))
+                .toList();
+    }
+
+    private Line line(Place place, Sum sum, Map<MethodKey, MethodCost> methods) {
         long inCalls =
                 sum.calls.stream().mapToLong(call -> call.cost.instructions()).sum();
         Optional<Entry> top = sum.calls.stream()
                 .filter(call -> call.cost.instructions() >= sum.instructions - inCalls)
                 .max(Comparator.comparingLong((Entry call) -> call.cost.instructions())
                         .thenComparing(call -> call.site.orElseThrow().callee()));
+        String description = top.flatMap(call -> call.site)
+                .map(site -> LogArguments.describeCall(site, () -> logArguments.codeOf(place.className, place.method)))
+                .orElse("");
+        // one printed text takes several appends
+        Optional<Entry> counted = description.startsWith(LogArguments.PRINTS)
+                ? sum.calls.stream().min(Comparator.comparingLong(call -> call.runs))
+                : top;
         return new Line(
-                new LineCost(
-                        place.className,
-                        LineCollector.steadyName(place.method),
-                        place.file,
-                        place.line,
-                        top.flatMap(call -> call.site)
-                                .map(Actions::describeCall)
-                                .orElse(""),
-                        new Counts(sum.instructions, sum.objects, 0),
-                        Optional.empty()),
-                top.map(call -> call.cost.extra(MethodCost.ENTRIES) - call.cost.extra(InclusiveCost.FIRST_USES))
+                place.costing(description, new Counts(sum.instructions, sum.objects, 0)),
+                counted.map(call -> call.cost.extra(MethodCost.ENTRIES) - call.cost.extra(InclusiveCost.FIRST_USES))
                         .or(() -> sum.method.map(methods::get).map(MethodCost::calls))
                         .orElse(0L),
                 place.wholeMethod,

@@ -2,7 +2,9 @@ package dev.postage.report.document.text;
 
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.waste.Waste;
+import dev.postage.report.cost.waste.WasteRule;
 import dev.postage.report.runs.Counts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,11 +39,21 @@ public final class Savings {
         List<String> sentences = new ArrayList<>(List.of(waste.problem() + ".", waste.remedy()));
         MetricId metric = metric(waste, total);
         long percent = Math.min(100, (share(metric, waste, total) + PERCENT / 2) / PERCENT);
-        if (waste.hasKnownSaving() && percent > 0) {
+        long method = waste.line().counts().extra(MethodCost.IN_METHOD);
+        long ofMethod = method <= 0
+                ? 0
+                : Math.min(100, Math.round(100.0 * waste.line().counts().instructions() / method));
+        // in tests, the cost of a call that throws includes the times when it does not
+        boolean atMost = ofMethod > 0 && waste.rule().equals(WasteRule.ROUTINE_EXCEPTION.id());
+        if (waste.hasKnownSaving() && percent + ofMethod > 0) {
             String what = metric == Metric.INSTRUCTIONS
                     ? "instructions"
                     : metric == Metric.BYTES ? "bytes" : "estimated time";
-            sentences.add("Saves " + (waste.savesAtLeast() ? "at least " : "about ") + percent + " % of the " + what
+            String share = ofMethod == 0
+                    ? percent + " % of the " + (method > 0 ? "total" : what)
+                    : ofMethod + " % of this method's instructions (" + (percent == 0 ? "<1" : percent)
+                            + " % of the total)";
+            sentences.add("Saves " + (atMost ? "up to " : waste.savesAtLeast() ? "at least " : "about ") + share
                     + otherLines(waste, metric, shown, total) + ".");
         }
         return sentences;

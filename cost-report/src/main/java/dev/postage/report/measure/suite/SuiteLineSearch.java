@@ -46,6 +46,9 @@ public record SuiteLineSearch(
     /** Waste must take one part in this many of the main code's instructions, in all tests or in those that run it. */
     private static final int MIN_SHARE = 200;
 
+    /** One-time work is listed from that share on, or from this many instructions. */
+    private static final int MIN_ONE_TIME = 1_000;
+
     /** The suite must have been counted by line. Only the classes that it has loaded are searched for loops. */
     public SuiteLineCosts in(SuiteCost suite) {
         return in(suite, new MainCode(suite.code().files().loaded().stream()), DataMappings.NONE);
@@ -70,7 +73,6 @@ public record SuiteLineSearch(
                         || leading.contains(waste.line().position())
                         || MIN_SHARE * waste.line().counts().instructions()
                                 >= Math.min(total, tested.inOrdinaryRows(waste.payer())))
-                .map(waste -> waste.with(waste.line().counts().retaining(MethodCost.OPERATIONS)))
                 .sorted(Comparator.comparingLong(waste -> -waste.line().counts().instructions()))
                 .toList();
         Set<String> advised =
@@ -98,7 +100,10 @@ public record SuiteLineSearch(
                                 repeats.notingOverlap(advice).stream())
                         .toList(),
                 methods,
-                List.of());
+                List.of(),
+                tested.oneTimeLines().stream()
+                        .filter(line -> line.counts().instructions() >= Math.min(MIN_ONE_TIME, total / MIN_SHARE))
+                        .toList());
     }
 
     /** The calls for each item: tested reads, other certain ones, possible ones, and then the writes. */
@@ -126,8 +131,15 @@ public record SuiteLineSearch(
                 .filter(method ->
                         costs.getOrDefault(method.key(), MethodCost.NONE).calls() > 0)
                 .map(it -> new ChangedLineWaste(it, tested.withLogArguments(it, costs.get(it.key())), Counts.ZERO))
-                .flatMap(method -> search.in(method, repeats).stream())
+                .flatMap(method -> search.in(method, repeats).stream().map(waste -> within(method.cost(), waste)))
                 .filter(waste -> noAdvice.stream().noneMatch(waste::isAt));
+    }
+
+    /** Adds what the method costs with its callees, as a comparison would show it. */
+    private static Waste within(MethodCost method, Waste waste) {
+        Counts saving = waste.line().counts().retaining(MethodCost.OPERATIONS);
+        long whole = saving.instructions() > 0 ? method.total().instructions() : 0;
+        return waste.with(saving.plus(MethodCost.event(MethodCost.IN_METHOD, whole)));
     }
 
     private MethodLines around(LineCost place, List<Line> all) {

@@ -6,7 +6,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.cost.code.changes.Edits;
-import dev.postage.report.cost.lines.Actions;
+import dev.postage.report.cost.code.classes.LogArguments;
 import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.NoiseThresholds;
@@ -252,7 +252,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                         .thenComparingDouble(site -> -Math.abs(cost.applyAsDouble(site) - growth))
                         .thenComparingDouble(cost)
                         .thenComparing(SourceSite::callee))
-                .map(Actions::describeCall)
+                .map(site -> LogArguments.describeCall(site, method::code))
                 .orElse("");
     }
 }

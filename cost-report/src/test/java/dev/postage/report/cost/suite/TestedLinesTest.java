@@ -69,10 +69,57 @@ final class TestedLinesTest {
                     call("build", builds, 9000),
                     call("run", 9, 500));
         }
-        List<String> methods = count(body, jvms).lines().stream()
+        TestedLines lines = count(body, jvms);
+
+        assertThat(lines.lines())
                 .map(line -> line.cost().method())
-                .toList();
-        assertThat(methods).isEqualTo(listed ? List.of("build", "run") : List.of("run"));
+                .isEqualTo(listed ? List.of("build", "run") : List.of("run"));
+        assertThat(lines.oneTimeLines()).map(LineCost::method).isEqualTo(listed ? List.of() : List.of("build"));
+    }
+
+    @Test
+    void keepsTheFirstUsesOfACallApartFromItsSteadyCost() throws IOException {
+        Map<String, Long> first = Map.of(InclusiveCost.FIRST_USES, 1L, InclusiveCost.IN_FIRST_USES, 7000L);
+        test(new InclusiveCost(site("run", "java.lang.String#split"), 1, 0, 0, first));
+        test(new InclusiveCost(site("run", "java.lang.String#split"), 4, 300, 0, first));
+        TestedLines lines = count("", 2);
+
+        assertThat(lines.lines())
+                .map(line -> line.calls() + " " + line.cost().counts().instructions())
+                .containsExactly("3 300");
+        assertThat(lines.oneTimeLines())
+                .map(line -> line.counts().extra(InclusiveCost.ENTRIES) + " "
+                        + line.counts().instructions())
+                .containsExactly("2 14000");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    System.out.println(new StringBuilder().append(id).toString());  | java.lang.StringBuilder#append | prints to System.out
+    Runnable later = () -> System.err.println("id " + id);          | concat                         | prints to System.err
+    System.out.printf("%d", id);                                    | java.io.PrintStream#printf     | prints to System.out
+    String text = "id " + id; System.out.println(text); log.info(text); | concat                     | concatenates strings
+    ((java.io.PrintStream) own).println("id " + id);                | concat                         | concatenates strings
+    System.out.println(map.get(id));                                | java.util.Map#get              | calls Map.get
+    """)
+    void saysThatALinePrints(String body, String callee, String description) throws IOException {
+        test(new InclusiveCost(site("run", callee), 1, 500, 0, Map.of()));
+
+        assertThat(count(body, 1).lines())
+                .map(line -> line.cost().description())
+                .containsExactly(description);
+    }
+
+    @Test
+    void countsTheTextsThatALinePrintsAndNotTheirParts() throws IOException {
+        test(
+                new InclusiveCost(site("run", "java.lang.StringBuilder#append"), 6, 500, 0, Map.of()),
+                new InclusiveCost(site("run", "java.lang.StringBuilder#toString"), 3, 50, 0, Map.of()));
+
+        assertThat(count("System.out.print(new StringBuilder().append(id).append(id).toString());", 1)
+                        .lines())
+                .map(TestedLines.Line::calls)
+                .containsExactly(3L);
     }
 
     /** The call of {@code clear} runs once. */

@@ -3,6 +3,7 @@ package dev.postage.report.document.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.runs.Counts;
 import java.util.Optional;
@@ -24,5 +25,19 @@ final class SavingsTest {
         assertThat(Savings.sentences(
                         new Waste(rule, line, "Keep it."), new Counts(ofLine, 0, 0), new Counts(1_000, 0, 0)))
                 .containsExactly("Builds it.", "Keep it.", sentence);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            repeated-work     | 3000   | Saves about 60 % of this method's instructions (4 % of the total).
+            repeated-work     | 900000 | Saves about 60 % of this method's instructions (<1 % of the total).
+            routine-exception | 3000   | Saves up to 60 % of this method's instructions (4 % of the total).
+            """)
+    void leadsWithTheShareOfTheMethodAsAComparisonDoes(String rule, long total, String sentence) {
+        Counts saving = new Counts(120, 0, 0).plus(MethodCost.event(MethodCost.IN_METHOD, 200));
+        LineCost line = new LineCost("Till", "add", "Till.java", 3, "builds it", saving, Optional.empty());
+
+        assertThat(Savings.sentences(new Waste(rule, line, "Keep it."), saving, new Counts(total, 0, 0)))
+                .endsWith(sentence);
     }
 }

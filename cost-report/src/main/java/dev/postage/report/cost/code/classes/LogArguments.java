@@ -1,20 +1,27 @@
 package dev.postage.report.cost.code.classes;
 
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.report.cost.lines.Actions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Finds the calls whose results go to a logger and nowhere else. */
+/** Finds the calls whose results go to a logger or the console, and nowhere else. */
 public final class LogArguments {
+    /** Begins the description of a line that prints. */
+    public static final String PRINTS = "prints to System.";
+
+    private static final String TEXT = "concat|java.*(StringBuilder#.*|String#(valueOf|format.*)|PrintStream#.*)";
     private static final String COMMAND = "(add|put|set|remove|poll|take|pop|next|read|save|store|insert|update|delete"
             + "|execute|run|send|publish|submit|process|handle|increment|reserve|register|flush|commit|drain"
             + "|getAnd|getLog(ger)?)([A-Z].*)?";
@@ -38,6 +45,28 @@ public final class LogArguments {
         }
         found.removeAll(others);
         return found;
+    }
+
+    /** What a call does. A test runner's stream costs nothing, so without the code, printing looks like formatting. */
+    public static String describeCall(SourceSite call, Supplier<List<MethodNode>> code) {
+        List<MethodNode> methods = call.callee().matches(TEXT) ? code.get() : List.of();
+        return methods.stream()
+                .flatMap(method -> streamsOf(call, method))
+                .findFirst()
+                .map(stream -> PRINTS + stream)
+                .orElse(Actions.describeCall(call));
+    }
+
+    /** The fields of {@code System} to whose streams a call prints, or for which alone it computes a text. */
+    private static Stream<String> streamsOf(SourceSite call, MethodNode method) {
+        ValueFlow flow = new ValueFlow(method);
+        return flow.where(each -> each instanceof MethodInsnNode it && it.owner.equals("java/io/PrintStream")).stream()
+                .filter(print -> Stream.concat(Stream.of(print), onlyFor(List.of(print), flow).stream())
+                        .map(ValueFlow::siteOf)
+                        .anyMatch(new SourceSite("", call.line(), "", call.callee())::equals))
+                .flatMap(print -> flow.operand(print, 0).stream())
+                .filter(each -> each instanceof FieldInsnNode field && field.owner.equals("java/lang/System"))
+                .map(field -> ((FieldInsnNode) field).name);
     }
 
     /** Whether a method sets a field or an element that outlives it, or adds to or takes from an object in one. */

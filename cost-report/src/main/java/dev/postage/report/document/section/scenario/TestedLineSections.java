@@ -1,6 +1,8 @@
 package dev.postage.report.document.section.scenario;
 
 import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.lines.LineCost;
+import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.cost.suite.TestedLines.Line;
 import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.cost.waste.RepeatedWork;
@@ -42,7 +44,7 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
     /** So many of them may be there for their advice alone. */
     private static final int USUAL_ADVICE = 4;
 
-    /** So many may be added because they lead in many tests. */
+    /** So many may be added because they lead in many tests, and so many for their one-time work. */
     private static final int USUAL_LEADERS = 3;
 
     private static final int SMALL_PERCENT = 10;
@@ -81,10 +83,29 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
         shown.forEach(line -> addRows(table, line, page));
         return new Content()
                 .labelled(ExpensiveLines.TITLE + " in the tests" + ExpensiveLines.order(advised), table)
-                .explanation("Shares are of what your main code does in the tests, without one-time work."
-                        + " Production may use it differently. 'calls' counts a line's main call, and"
-                        + " 'per call' is in instructions. 'postage flame' shows where they go.")
+                .labelled(
+                        "Left out of the shares, because they include one-time work, such as filling a cache:",
+                        oneTime(all))
+                .explanation("Shares are of what your main code does in the tests. Production may use it differently."
+                        + " Class loading, static initialisers, @BeforeAll, mocks and the threads of libraries are"
+                        + " not counted. 'calls' counts a line's main call, and 'per call' is in instructions."
+                        + " 'postage flame' shows where they go.")
                 .toUntitledSection(suite.withLabel(ExpensiveLines.TITLE), Prominence.LEAD);
+    }
+
+    private Content oneTime(boolean all) {
+        Table table = Table.light().listing(Content.SOURCE_LINE);
+        table.header().numbers("calls", "per call").text("line", "cost");
+        for (LineCost line : lines.oneTime()) {
+            long calls = Math.max(1, line.counts().extra(MethodCost.ENTRIES));
+            table.row()
+                    .numbers(Numbers.whole(calls), Numbers.whole(line.counts().instructions() / calls))
+                    .add(Cell.code(line.position()))
+                    .text(line.description().isEmpty() ? "the method's own instructions" : line.description());
+        }
+        return table.rows().isEmpty()
+                ? new Content()
+                : new Content().firstRows(table, all ? Integer.MAX_VALUE : USUAL_LEADERS);
     }
 
     List<Line> inOrder(boolean all) {
@@ -146,7 +167,7 @@ public record TestedLineSections(TestSuite suite, SuiteLineCosts lines) {
                                 : Numbers.whole(Math.round((double) instructions / line.calls())));
         Cell place = Cell.code(line.cost().position());
         String cost = forwards
-                ? "runs your other lines again"
+                ? "repeats a call of your own code"
                 : line.cost().description().isEmpty() ? own : line.cost().description();
         List<String> remarks = new ArrayList<>();
         lines.advice().stream()
