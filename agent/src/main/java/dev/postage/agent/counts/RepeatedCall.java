@@ -53,8 +53,11 @@ public record RepeatedCall(
         /** The file or resource that it opens, in all messages. */
         FILE,
 
-        /** Its first argument, which is a string, in all messages. */
+        /** Its first argument, which is a string, in all messages. Only earlier releases use it. */
         TEXT,
+
+        /** A text that it parses, and its other input, in different messages that do not contain that text. */
+        SAME_TEXT,
 
         /** Nothing: it only gives the cost of a call that may be an argument of a logger. */
         SAMPLE
@@ -70,7 +73,7 @@ public record RepeatedCall(
         List<RepeatedCall> all = new ArrayList<>();
         for (String line : fingerprint.getOrDefault(ENTRY, "").split("\n", -1)) {
             String[] fields = line.split(SEPARATOR, -1);
-            if (line.matches("(REPEAT|QUERY|CONSTANT|FILE|TEXT|SAMPLE)(\\x02[^\\x02]*){2}(\\x02\\d{1,18}){4}")) {
+            if (line.matches("(REPEAT|QUERY|CONSTANT|FILE|SAME_TEXT|SAMPLE)(\\x02[^\\x02]*){2}(\\x02\\d{1,18}){4}")) {
                 all.add(new RepeatedCall(
                         Kind.valueOf(fields[0]),
                         fields[1],

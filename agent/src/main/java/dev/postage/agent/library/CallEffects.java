@@ -9,6 +9,7 @@ public final class CallEffects {
     private static final String CLOCKS = " now currentTimeMillis nanoTime random instant millis ";
     private static final String QUIET_LOGGING = " debug debugf debugv trace tracef tracev fine finer finest get is ";
     private static final String CHECKS = " check require assert validate verify not is has state ";
+    private static final String PARSING = " parse compile read load from decode deserialize ";
     private static final String PLUMBING = " get put add size length charAt isEmpty iterator valueOf getClass ordinal ";
 
     private CallEffects() {}
@@ -67,6 +68,12 @@ public final class CallEffects {
     /** Whether it reads a whole file, with too few instructions to stand out by its cost. */
     public static boolean readsFile(String owner, String name) {
         return owner.equals("java/nio/file/Files") && " readString readAllBytes lines ".contains(" " + name + " ");
+    }
+
+    /** Whether it may turn a text into an object. */
+    public static boolean parses(String name) {
+        boolean ofDefinition = name.endsWith("Schema") || name.endsWith("Template") || name.endsWith("Expression");
+        return ofDefinition || " <init> create of ".contains(" " + name + " ") || startsWithAny(name, PARSING);
     }
 
     /** Whether it is too cheap to watch. */

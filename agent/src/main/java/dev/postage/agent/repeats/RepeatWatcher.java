@@ -159,7 +159,7 @@ public final class RepeatWatcher extends PostageRepeats {
         try {
             WatchedCall call = message.open;
             if (call == null) {
-                message.input = StateDigest.mix(message.input, message.digest.of(operand) + number);
+                message.takes(operand, number);
             } else {
                 call.operands = Arrays.copyOf(call.operands, call.operands.length + 1);
                 call.operands[call.operands.length - 1] = operand;

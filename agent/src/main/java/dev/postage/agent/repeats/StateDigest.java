@@ -26,6 +26,9 @@ final class StateDigest {
     /** A measure of all the work that it has done. */
     long steps;
 
+    /** Unless it is null, the start of the strings and bytes that digests meet is copied here. */
+    StringBuilder texts;
+
     private final Object[] queue = new Object[MOST_OBJECTS];
 
     /** Chains the objects by the hash of their class. A link is an index plus 1; chains start in the second half. */
@@ -62,6 +65,13 @@ final class StateDigest {
     }
 
     private void reference(Object object) {
+        if (texts != null && object instanceof String text) {
+            texts.append(text, 0, Math.min(text.length(), MOST_STRING_BYTES - texts.length()));
+        } else if (texts != null && object instanceof byte[] bytes) {
+            for (int i = 0; i < bytes.length && texts.length() < MOST_STRING_BYTES; i++) {
+                texts.append((char) (bytes[i] & 0xFF));
+            }
+        }
         if (object == null) {
             add(-1);
         } else if (object instanceof String) {

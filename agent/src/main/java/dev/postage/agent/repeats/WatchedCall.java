@@ -31,6 +31,9 @@ final class WatchedCall {
     /** Whether the digests are taken. */
     boolean compared;
 
+    /** Whether it may parse a text that did not come with the message. */
+    boolean parses;
+
     /** Whether it is, or is part of, a call with the same input as an earlier one. */
     boolean inRepeat;
 

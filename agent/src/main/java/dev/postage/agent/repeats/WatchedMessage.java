@@ -53,6 +53,7 @@ final class WatchedMessage {
     /** The JDBC connection that the user's code has used last, or null. */
     private WeakReference<Object> connection;
 
+    private final StringBuilder payload = new StringBuilder();
     private final List<Query> queries = new ArrayList<>();
     private final List<Shared> shared = new ArrayList<>();
 
@@ -66,12 +67,20 @@ final class WatchedMessage {
         return calls >= (open == null ? MOST_CALLS : open.lastCall);
     }
 
+    /** Notes an argument of its outermost method: an object, or else a number. */
+    void takes(Object argument, long number) {
+        digest.texts = payload;
+        input = StateDigest.mix(input, digest.of(argument) + number);
+        digest.texts = null;
+    }
+
     /** The {@link #open} call has all its operands. */
     void begin() {
         WatchedCall call = open;
         int first = call.site.has(RepeatedCall.RECEIVER) ? 1 : 0;
         if (first < call.operands.length && call.operands[first] instanceof String text) {
-            call.site.takesText(digest.of(text));
+            boolean fillsCache = call.caller != null && call.caller.site.name.endsWith("#computeIfAbsent");
+            call.parses = !call.inRepeat && !fillsCache && call.site.mayParse(text, payload);
         }
         call.lastCall = (calls + (call.caller == null ? MOST_CALLS : call.caller.lastCall) * 3) / 4;
         call.effects = effects;
@@ -84,10 +93,12 @@ final class WatchedMessage {
         call.compared = call.site.isWorthDigests() && !call.inRepeat;
         call.site.calls += call.site.isWorthDigests() || call.site.spoilt ? 1 : 0;
         calls++;
-        if (call.compared) {
+        if (call.compared || call.parses) {
             long steps = digest.steps;
             call.input = call.digestOf(call.operands, digest);
             call.site.steps += digest.steps - steps;
+        }
+        if (call.compared) {
             findOriginal(call);
         }
         call.release();
@@ -122,6 +133,9 @@ final class WatchedMessage {
         WatchedCall call = open;
         call.statics = statics - call.statics;
         call.site.costs(call.cost);
+        if (call.parses && result != null && call.files == 0 && effects == call.effects && methods == call.methods) {
+            call.site.hasParsed(call, input);
+        }
         if (call.query != null) {
             call.query.instructions += call.cost;
         }

@@ -4,6 +4,7 @@ import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.SourceSite;
+import dev.postage.agent.library.CallEffects;
 import java.util.Arrays;
 
 /** What has been seen of one call in the code, or how often a method began a message. Races only lose a sample. */
@@ -51,12 +52,16 @@ final class WatchedSite {
     private final Tally text = new Tally();
     private final Tally sample = new Tally();
     private final Tally reads = new Tally();
+
+    /** A hash table of the inputs that it has parsed, each followed by its message's; null if it parses nothing. */
+    private final long[] parsed;
+
     private boolean costly;
     private long firstFiles;
     private long firstReader;
     private boolean readerVaried;
     private long firstOutcome;
-    private long firstText;
+    private boolean parserVaried;
     private long firstInput;
     private boolean inputVaried;
     private boolean outcomeVaried;
@@ -84,6 +89,7 @@ final class WatchedSite {
                 : (name.substring(name.lastIndexOf(SourceSite.SEPARATOR))
                                 + name.substring(name.indexOf('('), name.indexOf(SourceSite.SEPARATOR)))
                         .hashCode();
+        this.parsed = CallEffects.parses(name.substring(name.lastIndexOf('#') + 1)) ? new long[64] : null;
         this.connects = name.endsWith("#getConnection");
         this.usesConnection = name.contains("java.sql.Connection#") && has(RepeatedCall.RECEIVER);
         this.costly = has(RepeatedCall.OPENS) || connects;
@@ -140,9 +146,26 @@ final class WatchedSite {
         return 20 * Math.abs(one - other) <= one;
     }
 
-    void takesText(long digest) {
-        firstText = text.chances++ == 0 ? digest : firstText;
-        text.times += digest == firstText ? 1 : 0;
+    /** Tests reuse sample payloads, so a text that came with the message only counts if it is compiled. */
+    boolean mayParse(String text, StringBuilder payload) {
+        // only its start is sought, because the rest may be encoded or out of sight
+        return parsed != null
+                && steps < MOST_STEPS
+                && (name.contains("#compile")
+                        || name.endsWith("Expression")
+                        || payload.indexOf(text.substring(0, Math.min(text.length(), 32))) < 0);
+    }
+
+    /** Notes that a library has made an object from a text, given a digest of the message's own input. */
+    void hasParsed(WatchedCall call, long input) {
+        int place = (int) call.input & (parsed.length - 2);
+        text.chances++;
+        if (parsed[place] == call.input) {
+            parserVaried |= parsed[place + 1] != input;
+            text.add(call.fixedCaller(), call.cost);
+        }
+        parsed[place] = call.input;
+        parsed[place + 1] = input;
     }
 
     /**
@@ -209,12 +232,13 @@ final class WatchedSite {
         }
 
         boolean pure = !spoilt && !resultChanged && resultLasted;
-        lines.append(line(RepeatedCall.Kind.QUERY, queries)).append(line(RepeatedCall.Kind.TEXT, text));
+        lines.append(line(RepeatedCall.Kind.QUERY, queries));
         lines.append(pure ? line(RepeatedCall.Kind.REPEAT, repeats) : "");
         if (readerVaried && reads.times == reads.chances) {
             lines.append(line(RepeatedCall.Kind.FILE, reads));
             return;
         }
+        lines.append(parserVaried ? line(RepeatedCall.Kind.SAME_TEXT, text) : "");
         // a test may well build the same object each time
         boolean fixed = !outcomeVaried && (inputVaried || !has(RepeatedCall.OF_THIS));
         lines.append(pure && fixed ? line(RepeatedCall.Kind.CONSTANT, constant) : "");

@@ -8,6 +8,7 @@ import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.SourceSite;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class WatchedMessageTest {
     private static final AtomicInteger LINES = new AtomicInteger();
 
     private final int line = LINES.incrementAndGet();
-    private final String name =
+    private String name =
             InclusiveCost.join("Till", "run", new SourceSite("Till.java", line, "", "Till#price").appendTo("()I"));
     private WatchedMessage message = new WatchedMessage();
     private int traits;
@@ -239,6 +240,42 @@ final class WatchedMessageTest {
         }
 
         assertThat(found(RepeatedCall.Kind.CONSTANT)).isZero();
+    }
+
+    /** Each of three messages has a number and a body. The call always gets the text "tea". */
+    @ParameterizedTest
+    @CsvSource({
+        "parse, true, cocoa, 2",
+        "parse, false, cocoa, 0",
+        "parse, true, some tea, 0",
+        "compile, true, some tea, 2",
+        "lookUp, true, cocoa, 0"
+    })
+    void aTextIsOnlyParsedAgainIfMessagesDifferAndDoNotBringIt(String callee, boolean differ, String body, long times) {
+        name = name.replace("#price", "#" + callee);
+        for (int i = 0; i < 3; i++) {
+            message = new WatchedMessage();
+            message.takes(null, differ ? i : 0);
+            message.takes(List.of(i == 1 && differ ? body.getBytes(StandardCharsets.UTF_8) : body), 0);
+            call("tea", Object::new);
+        }
+
+        assertThat(found(RepeatedCall.Kind.SAME_TEXT)).isEqualTo(times);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lib.Shop#run, 0, 2", "lib.Shop#run, 1, 0", "java.util.Map#computeIfAbsent, 0, 0"})
+    void aParserThatHasAnEffectOrFillsACacheIsNeeded(String caller, int effects, long times) {
+        String outer = name.replace("Till#price", caller);
+        name = name.replace("#price", "#parse");
+        for (int i = 0; i < 3; i++) {
+            message = new WatchedMessage();
+            message.takes(null, i);
+            begin(WatchedSite.of(1, line, outer, 0), cost, null);
+            call("tea", () -> message.effects += effects);
+        }
+
+        assertThat(found(RepeatedCall.Kind.SAME_TEXT)).isEqualTo(times);
     }
 
     private void query(long parameter) {

@@ -49,6 +49,10 @@ final class RepeatedWorkIT {
         assertThat(advice)
                 .noneMatch(waste ->
                         List.of("validate", "rules").contains(waste.line().method()));
+        assertThat(advice)
+                .filteredOn(waste -> waste.line().line() > 22 && waste.remedy().startsWith("Compute it once"))
+                .map(waste -> waste.line().method())
+                .containsExactly("twice");
         assertThat(json()).doesNotContain("hunter");
     }
 
@@ -57,6 +61,13 @@ final class RepeatedWorkIT {
         assertThat(adviceOn("Settings"))
                 .map(waste -> waste.line().method() + ": " + waste.problem())
                 .containsExactly("same: Calls DocumentBuilder.parse, which opens the same file each time");
+    }
+
+    @Test
+    void countNamesATextThatIsParsedAgainButNoPayloadOrCache() throws Exception {
+        assertThat(adviceOn("Links"))
+                .map(waste -> waste.line().method() + ": " + waste.problem())
+                .containsExactly("known: Calls URI.create with a text that it has parsed before, in 90 % of its calls");
     }
 
     @Test
@@ -138,10 +149,10 @@ final class RepeatedWorkIT {
         ShopProject shop = new ShopProject(shared);
         shop.build(true, "<argLine>-XX:TieredStopAtLevel=1 -Xmx384m</argLine><runOrder>alphabetical</runOrder>");
         shop.dependOn("com.h2database:h2:2.3.232");
-        for (String name : List.of("NearMisses", "Settings", "Work")) {
+        for (String name : List.of("Links", "NearMisses", "Settings", "Work")) {
             shop.write("src/main/java/app/" + name + ".java", source(name));
         }
-        for (String name : List.of("NearMissesTest", "SettingsTest", "StressTest", "WorkTest")) {
+        for (String name : List.of("LinksTest", "NearMissesTest", "SettingsTest", "StressTest", "WorkTest")) {
             shop.write("src/test/java/app/" + name + ".java", source(name));
         }
         shop.commit();

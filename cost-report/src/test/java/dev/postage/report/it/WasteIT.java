@@ -44,9 +44,9 @@ final class WasteIT {
         assertThat(result.sourceLines().orElseThrow().advice())
                 .map(waste -> waste.remedy())
                 .containsOnlyOnce(
-                        "Return a value instead.",
-                        "Configure the factory once for each thread, and keep it.",
-                        "Test for this case before the call.");
+                        "If no caller relies on it, return a value instead.",
+                        "If its settings never vary, configure the factory once for each thread.",
+                        "Test for this case first, and keep the catch.");
         assertThat(result.sourceLines().orElseThrow().advice())
                 .map(waste -> waste.problem())
                 .contains("Throws and catches NumberFormatException, 4 times per message");

@@ -103,7 +103,8 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                         && searches.contains(MethodCost.lineAndCallee(site)))
                 .sorted(Comparator.comparingInt(SourceSite::line))
                 .map(site -> call(site).place().with(problem, Counts.ZERO, Optional.empty()))
-                .map(line -> new Waste("list-search", line, "If the list can be long, use a set or a map."));
+                .map(line ->
+                        new Waste("list-search", line, "If it can be long, and only membership matters, use a set."));
     }
 
     /** Only totals are known below a call, whether it compiled a pattern, and perhaps what that took. */
@@ -136,7 +137,7 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
 
     /** The agent counts the search as class loading, so its cost is unknown. */
     private static Stream<Occurrence> failedLookUps(List<OwnCall> calls) {
-        String remedy = "Look it up once, and remember that it is missing.";
+        String remedy = "Unless it can appear later, remember each name that is missing.";
         return calls.stream()
                 .filter(call -> call.calls(LOOK_UP) && call.runs() >= WasteMatchers.MIN_REPEATS)
                 .filter(call -> 10 * call.inclusive().extra(InclusiveCost.THROWN) >= 9 * call.runs())

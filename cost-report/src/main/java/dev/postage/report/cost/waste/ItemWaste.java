@@ -75,10 +75,11 @@ public final class ItemWaste {
 
     private static String remedy(ItemCall call) {
         return switch (call.kind()) {
-            case QUERY -> "Read the data of all items with one query before the loop, by a join or a list of keys.";
-            case LAZY_ASSOCIATION -> "Load the association with the items, by a fetch join or an entity graph.";
-            case REQUEST -> "Ask for all items in one request.";
-            case WRITE -> "Write all items in one batch.";
+            case QUERY ->
+                "Read the data of all items with one query before the loop, unless the loop changes that data.";
+            case LAZY_ASSOCIATION -> "Load the association with the items, by a left fetch join or an entity graph.";
+            case REQUEST -> "If the requests are independent, ask for all items in one request.";
+            case WRITE -> "Write all items in one batch, unless each must succeed or fail on its own.";
         };
     }
 

@@ -47,7 +47,6 @@ public final class RepeatedWork {
             "handoffs");
 
     private final Map<SourceSite, List<RepeatedCall>> findings;
-    private final List<RepeatedCall> texts;
 
     /** Adds up the calls of one or more JVMs. */
     public RepeatedWork(List<RepeatedCall> seen) {
@@ -66,13 +65,10 @@ public final class RepeatedWork {
                         !isConstant(call) || call.other().equals(call.call()) || !constant.contains(call.other()))
                 .collect(
                         Collectors.groupingBy(call -> SourceSite.in(call.call()).orElseThrow()));
-        texts = sums.stream()
-                .filter(call -> call.kind() == RepeatedCall.Kind.TEXT && call.chances() > 1)
-                .toList();
     }
 
     private static boolean isConstant(RepeatedCall call) {
-        return call.kind() == RepeatedCall.Kind.CONSTANT || call.kind() == RepeatedCall.Kind.FILE;
+        return call.kind() != RepeatedCall.Kind.REPEAT && call.kind() != RepeatedCall.Kind.QUERY;
     }
 
     private static RepeatedCall sum(RepeatedCall one, RepeatedCall other) {
@@ -99,7 +95,7 @@ public final class RepeatedWork {
                         && (nearlyAlways || (mostly && call.other().equals(call.call())))
                         && each >= (call.times() > 2 && nearlyAlways ? MIN_COST : MIN_COST_IF_DOUBTFUL);
             case FILE -> call.times() > 2 && !inMain;
-            case CONSTANT ->
+            case CONSTANT, SAME_TEXT ->
                 !inMain && call.times() >= 2 && 2 * call.times() >= call.chances() && each >= MIN_COST_IF_DOUBTFUL;
             case TEXT, SAMPLE -> false;
         };
@@ -108,16 +104,16 @@ public final class RepeatedWork {
     /** Adds the repeated work in a program's steady cost to its other waste. It must take 1 % of the instructions. */
     public List<Waste> addTo(List<Waste> others, CallTree tree, Function<MethodKey, List<MethodNode>> code) {
         Map<SourceSite, Counts> sites = new HashMap<>();
-        new WasteMatchers(OwnCall.in(tree), tree.total(), 1, code)
-                .withoutLogArguments()
-                .calls()
-                .forEach(call -> sites.merge(
-                        call.site(),
-                        call.inclusive().plus(MethodCost.event(MethodCost.ENTRIES, call.runs())),
-                        Counts::plus));
+        Map<SourceSite, MethodKey> methods = new HashMap<>();
+        WasteMatchers all = new WasteMatchers(OwnCall.in(tree), tree.total(), 1, code);
+        for (OwnCall call : all.withoutLogArguments().calls()) {
+            Counts runs = MethodCost.event(MethodCost.ENTRIES, call.runs());
+            sites.merge(call.site(), call.inclusive().plus(runs), Counts::plus);
+            methods.put(call.site(), call.method());
+        }
         return merge(
                 others,
-                findIn(sites, site -> sites.get(site).instructions())
+                findIn(sites, site -> sites.get(site).instructions(), site -> code.apply(methods.get(site)))
                         .filter(waste -> !waste.hasKnownSaving()
                                 || 100 * waste.line().counts().instructions()
                                         >= tree.total().instructions()));
@@ -136,7 +132,8 @@ public final class RepeatedWork {
                         .flatMap(call -> Stream.of(call.call(), call.other()))
                         .flatMap(name -> placeOf(name).stream())
                         .noneMatch(line -> changed.method().hasChanged(line.className(), line.line())));
-        return merge(others, findIn(sites, site -> changed.cost().total().instructions()));
+        List<MethodNode> code = changed.method().code();
+        return merge(others, findIn(sites, site -> changed.cost().total().instructions(), site -> code));
     }
 
     /** A repeated call may lead to lines with advice of their own, whose savings must not be added to its own. */
@@ -168,21 +165,26 @@ public final class RepeatedWork {
                 .map(waste -> waste.line().position())
                 .collect(Collectors.toSet());
         return Stream.concat(
-                        others.stream().map(this::withVariation),
+                        others.stream(),
                         repeats.filter(waste -> !advised.contains(waste.line().position())))
                 .toList();
     }
 
     /** @param most the most instructions that a call can have taken in all */
-    private Stream<Waste> findIn(Map<SourceSite, Counts> sites, ToLongFunction<SourceSite> most) {
+    private Stream<Waste> findIn(
+            Map<SourceSite, Counts> sites,
+            ToLongFunction<SourceSite> most,
+            Function<SourceSite, List<MethodNode>> code) {
         return sites.keySet().stream()
                 .sorted(Comparator.comparing(site -> site.appendTo("")))
                 .flatMap(site -> findings.getOrDefault(site, List.of()).stream()
                         .filter(call -> call.kind() == RepeatedCall.Kind.QUERY || !hasEffect(sites.get(site)))
                         .filter(call -> !onlyOpens(call, sites.get(site)))
+                        .filter(call -> call.kind() != RepeatedCall.Kind.SAME_TEXT
+                                || CallInCode.at(code.apply(site), site).stream()
+                                        .noneMatch(CallInCode::isStored))
                         .limit(1)
-                        .map(call ->
-                                describe(call, sites.get(site).extra(MethodCost.ENTRIES), most.applyAsLong(site))));
+                        .map(call -> describe(call, sites.get(site), most.applyAsLong(site), code.apply(site))));
     }
 
     /** A library that opens a file without reading it may be about to write it. */
@@ -194,9 +196,10 @@ public final class RepeatedWork {
         return EFFECTS.stream().anyMatch(metric -> cost.extra(metric) > 0);
     }
 
-    /** Scales the sample to this many calls. */
-    private static Waste describe(RepeatedCall call, long runs, long most) {
-        boolean constant = isConstant(call);
+    /** Scales the sample to all calls, which have this cost. */
+    private static Waste describe(RepeatedCall call, Counts cost, long most, List<MethodNode> code) {
+        long runs = cost.extra(MethodCost.ENTRIES);
+        boolean constant = isConstant(call) && call.kind() != RepeatedCall.Kind.SAME_TEXT;
         double share = Math.min(1, (double) (constant ? call.chances() : call.times()) / Math.max(1, call.calls()))
                 * (constant ? (runs - 1.0) / runs : 1);
         long saving = Math.min(Math.round(share * most), Math.round(share * runs * call.instructions() / call.times()));
@@ -209,47 +212,32 @@ public final class RepeatedWork {
                 + switch (call.kind()) {
                     case FILE -> ", which opens the same file each time";
                     case CONSTANT, TEXT, SAMPLE -> ", whose input and result never varied";
+                    case SAME_TEXT -> " with a text that it has parsed before, " + often;
                     case QUERY -> ", which repeats a query of " + first + " with the same parameters, " + often;
                     case REPEAT -> " again, with the same input and result as " + first + ", " + often;
                 };
         return new Waste(
                 RULE,
                 placeOf(call.call()).orElseThrow().with(problem, new Counts(saving, 0, 0), Optional.empty()),
-                remedy(call));
+                remedy(call, code));
     }
 
-    private static String remedy(RepeatedCall call) {
+    /** A run only shows that values were equal, so the remedy has a condition unless the code shows why they were. */
+    private static String remedy(RepeatedCall call, List<MethodNode> code) {
+        SourceSite site = SourceSite.in(call.call()).orElseThrow();
+        String result = SourceSite.removeFrom(call.call()).replaceFirst(".*\\)", "");
+        boolean mutable = site.callee().endsWith("<init>") || CallInCode.namesMutable(result);
+        String sharing = mutable ? " The result must be thread-safe and stay unchanged." : "";
         return switch (call.kind()) {
-            case FILE -> "Unless it can change, parse it once, and keep the result.";
-            case REPEAT, QUERY -> "Compute it once, and pass the result on.";
-            case CONSTANT, TEXT, SAMPLE ->
-                SourceSite.in(call.call())
-                        .flatMap(site -> Reusable.builtIn(site.callee()))
-                        .filter(Reusable::isForOneThread)
-                        .map(Reusable::remedy)
-                        .orElse("If that holds in production too, compute it once.");
+            case FILE -> "Unless the file can change, read it only once." + sharing;
+            case QUERY -> "If they always match, and the data cannot change in between, run it only once.";
+            case REPEAT ->
+                CallInCode.alwaysRepeats(code, SourceSite.in(call.other()).orElse(site), site)
+                        ? "Compute it once, and pass the result on."
+                        : "If the inputs always match, not just in this run, make only the first call." + sharing;
+            case SAME_TEXT -> "If a few texts recur in production too, parse each only once." + sharing;
+            case CONSTANT, TEXT, SAMPLE -> "If that holds in production too, make the call only once." + sharing;
         };
-    }
-
-    /** Tells whether the pattern of a rebuilt object varies. */
-    private Waste withVariation(Waste waste) {
-        List<RepeatedCall> builders = texts.stream()
-                .filter(call -> waste.savesAtLeast()
-                        && SourceSite.in(call.call())
-                                .filter(site -> site.line() == waste.line().line()
-                                        && site.file().equals(waste.line().file()))
-                                .flatMap(site -> Reusable.builtIn(site.callee()))
-                                .filter(kind ->
-                                        kind.takesPattern() && kind.remedy().equals(waste.remedy()))
-                                .isPresent())
-                .toList();
-        boolean varies = builders.stream().anyMatch(call -> call.times() < call.chances());
-        return builders.stream()
-                .findFirst()
-                .flatMap(call -> SourceSite.in(call.call()))
-                .flatMap(site -> Reusable.builtIn(site.callee()))
-                .map(kind -> new Waste(waste.rule(), waste.line(), kind.remedy(varies)))
-                .orElse(waste);
     }
 
     private static Optional<LineCost> placeOf(String call) {

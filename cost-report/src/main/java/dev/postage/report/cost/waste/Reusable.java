@@ -3,6 +3,7 @@ package dev.postage.report.cost.waste;
 import dev.postage.report.runs.Counts;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,11 +18,11 @@ import java.util.stream.Stream;
  */
 record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern> part, Optional<Pattern> firstUse) {
 
-    private static final String KEEP_PATTERN = "If the expression is always the same, keep a Pattern.";
-    private static final String KEEP_FORMATTER = "If its pattern is always the same, keep it in a constant.";
-    private static final String SHARE = "Keep one in a field, and share it.";
-    private static final String CONFIGURE = "Configure one at startup, and share it.";
-    private static final String PER_THREAD = "Keep one for each thread; it is not thread-safe.";
+    private static final String KEEP_PATTERN = "If only a few expressions occur, keep a Pattern for each.";
+    private static final String KEEP_FORMATTER = "If only a few patterns and settings occur, keep one for each.";
+    private static final String SHARE = "If its settings never vary, keep one in a field, and share it.";
+    private static final String PER_THREAD =
+            "It is not thread-safe. If its settings never vary, keep one for each thread.";
 
     /** The calls that set up an object which has just been built. */
     private static final Pattern SETTING = Pattern.compile(
@@ -37,7 +38,7 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
                     .onlyIn("java.util.regex.Pattern#<init>"),
             of(
                             "builds an ObjectMapper",
-                            CONFIGURE,
+                            SHARE,
                             "*.jackson.data(bind|format).*Mapper(#<init>|#copy|\\$?Builder#build)",
                             "*.jackson.module.kotlin.ExtensionsKt#jacksonObjectMapper",
                             "*.converter.json.Jackson2ObjectMapperBuilder#build")
@@ -48,7 +49,7 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
                     .finishedIn("*.gson.*.ReflectiveTypeAdapterFactory#create"),
             of(
                     "builds a mapper",
-                    CONFIGURE,
+                    SHARE,
                     "*.(modelmapper.ModelMapper|xstream.XStream)#<init>",
                     "*.moshi.Moshi\\$Builder#build",
                     "(javax|jakarta).json.bind.JsonbBuilder#create"),
@@ -87,37 +88,37 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
                     "(javax|jakarta).persistence.Persistence#createEntityManagerFactory"),
             of(
                     "builds an HTTP client",
-                    SHARE,
+                    "If all calls may use the same settings and cookies, share one, and leave it open.",
                     "java.net.http.HttpClient(#newHttpClient|\\$Builder#build)",
                     "*okhttp3.OkHttpClient(#<init>|\\$Builder#build)",
                     "org.springframework.web.*.((Web|Rest)Client(#create|\\$Builder#build)|RestTemplate#<init>)",
                     "*.apache.h(ttp|c).*.HttpClient(s#create\\w+|Builder#build)"),
             of(
                     "builds an HTTP client",
-                    "Keep one. Share it only if your implementation says that it is thread-safe.",
+                    "If its settings never vary and your implementation is thread-safe, share one.",
                     "(javax|jakarta).ws.rs.client.ClientBuilder#newClient"),
             of(
                     "builds a client with its own connections",
-                    SHARE,
+                    "If its settings never vary, share one, and leave it open.",
                     "*.(kafka.clients.producer.KafkaProducer|jedis.JedisPool|hikari.HikariDataSource)#<init>",
                     "*.(mongodb.*.MongoClients|lettuce.core.RedisClient)#create"),
             of(
                     "opens a database connection",
-                    "Take it from a connection pool.",
+                    "If the URL and user are always the same, and no call needs a fresh session, use a pool.",
                     "java.sql.DriverManager#getConnection"),
             of(
                             "builds a thread pool",
-                            SHARE,
+                            "If all calls may share its threads, keep one, and wait for tasks, not for a shutdown.",
                             "java.util.concurrent.Executors#new(\\w+Pool|SingleThread\\w+)",
                             "java.util.concurrent.(\\w*ThreadPoolExecutor|ForkJoinPool)#<init>")
                     .finishedIn("java.util.concurrent.(ThreadPoolExecutor#addWorker|ForkJoinPool#createWorker)"),
             of(
                     "looks up the JSON provider",
-                    "Keep a JsonProvider or a JsonBuilderFactory, and share it.",
+                    "Share a JsonProvider or a JsonBuilderFactory, but not the builders that it creates.",
                     "(javax|jakarta).json.(Json#create\\w+|spi.JsonProvider#provider)"),
             of(
                             "looks up a provider with a ServiceLoader",
-                            "Look it up once, and keep it if it is thread-safe.",
+                            "If it is always the same provider, and that is thread-safe, look it up once.",
                             "java.util.ServiceLoader#load")
                     .finishedIn("java.util.ServiceLoader\\$\\w+#(hasNext|next|tryAdvance)"));
 
@@ -141,24 +142,12 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
         return new Reusable(callee, problem, remedy, part, Optional.of(pattern(methods)));
     }
 
-    /** Whether a string that it is built from is a pattern. */
-    boolean takesPattern() {
-        return remedy.equals(KEEP_PATTERN) || problem.contains("Format");
-    }
-
-    boolean isForOneThread() {
-        return remedy.equals(PER_THREAD);
-    }
-
-    /** Its remedy once it is known whether that pattern varies. */
-    String remedy(boolean varies) {
-        if (varies) {
-            return "The pattern varies, so keep one for each that recurs"
-                    + (remedy.equals(PER_THREAD) ? ", in each thread." : ".");
-        }
+    /** Drops the condition if these calls build an immutable object from constants. Others may be set up later. */
+    String remedyFor(List<CallInCode> calls) {
+        boolean constant = !calls.isEmpty() && calls.stream().allMatch(CallInCode::buildsFromConstants);
         return switch (remedy) {
-            case KEEP_PATTERN -> "The expression did not vary, so keep a Pattern.";
-            case KEEP_FORMATTER -> "Its pattern did not vary, so keep it in a constant.";
+            case KEEP_PATTERN -> constant ? "The expression is a constant, so keep a Pattern." : remedy;
+            case KEEP_FORMATTER -> constant ? "Its pattern is a constant, so keep what ofPattern returns." : remedy;
             default -> remedy;
         };
     }
@@ -174,7 +163,7 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
      * The calls that build one. They share the cost of configuring such objects and of their first uses, in proportion
      * to how often they run. The configuring calls are removed from {@code all}, so that no other kind counts them.
      */
-    Stream<Occurrence> builtBy(List<OwnCall> all) {
+    Stream<Occurrence> builtBy(List<OwnCall> all, Function<OwnCall, List<CallInCode>> code) {
         List<OwnCall> builders = all.stream()
                 .filter(call -> callee.matcher(call.site().callee()).matches())
                 .toList();
@@ -195,8 +184,8 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
         return builders.stream().map(call -> {
             Counts cost = costOf(call);
             Counts share = later.map(value -> Math.round((double) value * call.runs() / built));
-            return new Occurrence(
-                    call.place(), problem, remedy, cost.equals(Counts.ZERO) ? 0 : call.runs(), cost.plus(share));
+            long times = cost.equals(Counts.ZERO) ? 0 : call.runs();
+            return new Occurrence(call.place(), problem, remedyFor(code.apply(call)), times, cost.plus(share));
         });
     }
 

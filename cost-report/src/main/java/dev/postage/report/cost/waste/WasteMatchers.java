@@ -50,7 +50,9 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
 
     Stream<Occurrence> rebuiltObjects() {
         List<OwnCall> unclaimed = new ArrayList<>(calls);
-        return Reusable.ALL.stream().flatMap(kind -> kind.builtBy(unclaimed));
+        return Reusable.ALL.stream()
+                .flatMap(kind ->
+                        kind.builtBy(unclaimed, call -> CallInCode.at(code.apply(call.method()), call.site())));
     }
 
     Stream<Occurrence> exceptions() {
@@ -80,7 +82,7 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
         return Optional.of(new Occurrence(
                 call.place(),
                 (own ? "creates a new " : "throws and catches ") + type,
-                own ? "Return a value instead." : howToAvoid(call),
+                own ? "If no caller relies on it, return a value instead." : howToAvoid(call),
                 constructor.inclusive().extra("exceptions"),
                 constructor.inclusive()));
     }
@@ -88,16 +90,16 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
     /** A factory offers no test for a setting other than trying it. */
     static String howToAvoid(OwnCall call) {
         return call.calls(FACTORY_SETTING)
-                ? "Configure the factory once for each thread, and keep it."
-                : "Test for this case before the call.";
+                ? "If its settings never vary, configure the factory once for each thread."
+                : "Test for this case first, and keep the catch.";
     }
 
     Stream<Occurrence> callsInLoops() {
         return calls.stream()
                 .filter(call -> call.runs() >= MIN_REPEATS * messages && !call.calls(BATCH))
-                .flatMap(call -> inLoop(call, "sql.statements", "runs SQL", "Use one query or batch for all rows.")
-                        .or(() -> inLoop(call, "http.calls", "sends a request", "Ask for all items in one request."))
-                        .or(() -> inLoop(call, "socket.roundtrips", "waits for a peer", "Batch or pipeline the calls."))
+                .flatMap(call -> inLoop(call, "sql.statements", "runs SQL", "use one query or batch")
+                        .or(() -> inLoop(call, "http.calls", "sends a request", "send one request for all items"))
+                        .or(() -> inLoop(call, "socket.roundtrips", "waits for a peer", "batch or pipeline them"))
                         .stream());
     }
 
@@ -114,7 +116,7 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
                         loop,
                         call.place(),
                         problem + " in the loop around " + loop.file() + ":" + loop.line(),
-                        remedy,
+                        "If the calls are independent, " + remedy + ".",
                         times,
                         call.cost()));
     }
@@ -139,7 +141,9 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
                     .allMatch(call ->
                             call.calls(FORMATTING) || 4 * withCallees(call).instructions() < cost.instructions());
             String problem = (formats ? "formats text" : "computes an argument") + " for a disabled logger";
-            String remedy = formats ? "Let the logger format it, or check the level first." : "Check the level first.";
+            String remedy = formats
+                    ? "Let the logger format it, or check the level first."
+                    : "If that has no side effect, check the level first.";
             String overlap = cost.extra(MethodCost.IN_CALLEE) > 0 ? " That includes any saving in the callee." : "";
             return new Occurrence(log.place(), problem, remedy + overlap, log.runs(), cost);
         });
@@ -232,7 +236,9 @@ record WasteMatchers(List<OwnCall> calls, Counts total, long messages, Function<
                 .map(call -> new Occurrence(
                         call.place(),
                         problem + " with a system call",
-                        operations.endsWith("reads") ? "Buffer the stream." : "Buffer the stream, and flush it once.",
+                        operations.endsWith("reads")
+                                ? "If nothing else reads the stream, buffer it."
+                                : "If the data can wait, buffer it, and flush once.",
                         times,
                         cost));
     }

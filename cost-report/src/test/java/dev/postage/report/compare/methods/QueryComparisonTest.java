@@ -158,12 +158,12 @@ final class QueryComparisonTest {
         assertThat(comparison(base, run(source, "$2"), List.of()).find(List.of(), base::code, false))
                 .singleElement()
                 .satisfies(found -> assertThat(found.cause()).isEqualTo("Shop#run"))
-                .satisfies(
-                        found -> assertThat(QuerySections.sentences(found.waste()))
-                                .containsExactly(
-                                        "N+1 loop: Shop.run(Shop.java:14) queries for each item.",
-                                        "Shop.query(Shop.java:11) runs select grams from jar where id = ?",
-                                        "Read the data of all items with one query before the loop, by a join or a list of keys."));
+                .satisfies(found -> assertThat(QuerySections.sentences(found.waste()))
+                        .containsExactly(
+                                "N+1 loop: Shop.run(Shop.java:14) queries for each item.",
+                                "Shop.query(Shop.java:11) runs select grams from jar where id = ?",
+                                "Read the data of all items with one query before the loop,"
+                                        + " unless the loop changes that data."));
     }
 
     @Test

@@ -94,7 +94,10 @@ final class ChangedLineWasteTest {
 
         assertThat(waste().find())
                 .map(Waste::remedy)
-                .isEqualTo(reported ? List.of("Look it up once, and remember that it is missing.") : List.of());
+                .isEqualTo(
+                        reported
+                                ? List.of("Unless it can appear later, remember each name that is missing.")
+                                : List.of());
     }
 
     @ParameterizedTest(name = "{0}")

@@ -37,6 +37,9 @@ final class RepeatedWorkTest {
         "a few equal inputs are chance too, REPEAT, 4, 4, 2000, 0",
         "a query, QUERY, 100, 100, 2000, 2000000",
         "some rows share a key, QUERY, 100, 50, 2000, 0",
+        "a text is parsed again, SAME_TEXT, 100, 60, 2000, 1200000",
+        "most texts are new, SAME_TEXT, 100, 49, 2000, 0",
+        "parsing it is cheap, SAME_TEXT, 100, 99, 999, 0",
         "a string alone is no finding, TEXT, 100, 100, 2000, 0"
     })
     void statesWhatComputingItOnceSaves(
@@ -85,17 +88,22 @@ final class RepeatedWorkTest {
 
     @ParameterizedTest
     @CsvSource({
-        "javax.xml.transform.TransformerFactory#newInstance, for each thread",
-        "java.util.regex.Pattern#compile, compute it once"
+        "REPEAT, ()Z, false",
+        "REPEAT, ()[I, true",
+        "CONSTANT, ()Ljava/lang/String;, false",
+        "CONSTANT, ()Ljava/text/DateFormat;, true",
+        "SAME_TEXT, ()Lorg/Schema;, true",
+        "QUERY, ()I, false"
     })
-    void saysIfThreadsCannotShareAConstantObject(String callee, String remedy) {
-        String name = nameOf(new SourceSite("Frame.java", 7, "", callee));
+    void statesItsConditionsIfOnlyTheRunShowsARepeat(RepeatedCall.Kind kind, String descriptor, boolean mutable) {
+        String name = InclusiveCost.join("app/Frame", "kind", SITE.appendTo(descriptor));
 
-        assertThat(find(Counts.ZERO, new RepeatedCall(RepeatedCall.Kind.CONSTANT, name, "", 9, 9, 8, 16_000)))
-                .map(Waste::remedy)
-                .singleElement()
-                .asString()
-                .contains(remedy);
+        String remedy = find(Counts.ZERO, new RepeatedCall(kind, name, name, 9, 9, 8, 16_000))
+                .get(0)
+                .remedy();
+
+        assertThat(remedy).startsWith("If ");
+        assertThat(remedy.contains("thread-safe and stay unchanged")).isEqualTo(mutable);
     }
 
     private static String nameOf(SourceSite site) {

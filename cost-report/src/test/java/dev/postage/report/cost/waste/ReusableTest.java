@@ -2,6 +2,7 @@ package dev.postage.report.cost.waste;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,16 +21,14 @@ final class ReusableTest {
         "java.net.http.HttpClient$Builder#build, false"
     })
     void advisesOneForEachThreadOnlyIfTheObjectIsNotThreadSafe(String callee, boolean perThread) {
-        assertThat(advice(callee, false).contains("for each thread")).isEqualTo(perThread);
+        assertThat(advice(callee).contains("for each thread")).isEqualTo(perThread);
     }
 
     @Test
-    void advisesAConstantOnlyIfThePatternDidNotVary() {
-        assertThat(advice("java.lang.String#matches", false)).endsWith("keep a Pattern.");
-        assertThat(advice("java.time.format.DateTimeFormatter#ofPattern", false))
-                .endsWith("keep it in a constant.");
-        assertThat(advice("java.lang.String#matches", true)).endsWith("keep one for each that recurs.");
-        assertThat(advice("java.text.SimpleDateFormat#<init>", true)).endsWith("that recurs, in each thread.");
+    void statesAConditionForEveryKindThatHasSettings() {
+        assertThat(Reusable.ALL)
+                .filteredOn(kind -> !kind.problem().contains("JSON provider"))
+                .allSatisfy(kind -> assertThat(kind.remedyFor(List.of())).contains("If "));
     }
 
     @ParameterizedTest
@@ -44,7 +43,7 @@ final class ReusableTest {
         assertThat(Reusable.builtIn(callee)).isEmpty();
     }
 
-    private static String advice(String callee, boolean patternVaries) {
-        return Reusable.builtIn(callee).orElseThrow().remedy(patternVaries);
+    private static String advice(String callee) {
+        return Reusable.builtIn(callee).orElseThrow().remedy();
     }
 }

@@ -21,7 +21,7 @@ final class ItemWasteTest {
     @ParameterizedTest
     @CsvSource({
         "QUERY, read-for-each-item, Queries for each item, one query before the loop",
-        "LAZY_ASSOCIATION, read-for-each-item, Loads an association for each item, a fetch join",
+        "LAZY_ASSOCIATION, read-for-each-item, Loads an association for each item, a left fetch join",
         "REQUEST, read-for-each-item, Sends a request for each item, one request",
         "WRITE, write-for-each-item, Writes for each item, one batch"
     })
