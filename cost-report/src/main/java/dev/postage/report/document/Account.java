@@ -45,7 +45,12 @@ public record Account(ReportDocument report) {
         NOT_EXACT,
         NOT_COMPARABLE,
         NO_BASELINE,
-        FAILED
+        FAILED;
+
+        /** Whether a row with this result was compared with its limits. */
+        public boolean isCompared() {
+            return compareTo(OVER_LIMIT) <= 0;
+        }
     }
 
     /** Returns the report with the exit code that an {@link ExitPolicy} gives it for what it has checked. */
@@ -154,13 +159,18 @@ public record Account(ReportDocument report) {
     }
 
     private List<ChangedCode> uncheckedCode() {
+        Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
+        MethodEvidence evidence = evidence();
+        return methods(method -> !evidence.checks(method.code().key(), checked.contains(method.code())));
+    }
+
+    MethodEvidence evidence() {
         // only the table knows the work in other modules, and at the base
         Set<MethodKey> partial = ChangedMethod.in(report).stream()
                 .filter(method ->
                         ownCosts(method).anyMatch(cost -> cost.uncompared().isPresent()))
                 .map(method -> method.code().key())
                 .collect(Collectors.toSet());
-        Set<ChangedCode> checked = Set.copyOf(methods(Checked.Method::checked));
         Set<MethodKey> inScenarios = report.measured().stream()
                 .filter(measured -> measured.before().isPresent() && of(measured) != Result.NOT_CHECKED)
                 .map(Measured::causes)
@@ -187,8 +197,7 @@ public record Account(ReportDocument report) {
                                         && partial.contains(cause.code().key()))
                                 .map(cause -> cause.code().key().qualifiedName()))
                 .collect(Collectors.toSet());
-        MethodEvidence evidence = new MethodEvidence(compared, partial, inScenarios, blamed);
-        return methods(method -> !evidence.checks(method.code().key(), checked.contains(method.code())));
+        return new MethodEvidence(compared, partial, inScenarios, blamed);
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.postage.report.verdict.EditedGrowth;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.MethodGap;
 import dev.postage.report.verdict.SuiteAccount;
 import dev.postage.report.verdict.SuiteGapRules;
 import dev.postage.report.verdict.Unchecked;
@@ -17,6 +18,7 @@ import dev.postage.report.verdict.account.MissingTests;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -86,13 +88,17 @@ public record Checked(
      *
      * @param checked whether checked rows did most of its work
      * @param measured present and true if new or edited rows ran it instead
+     * @param reason why it was not checked; empty if it was, and in the JSON of earlier releases
      */
-    public record Method(ChangedCode code, boolean checked, Optional<Boolean> measured) {}
+    public record Method(ChangedCode code, boolean checked, Optional<Boolean> measured, Optional<MethodGap> reason) {}
 
     static Checked of(JudgedSuite judged) {
         SuiteAccount account = judged.account();
         Set<MethodKey> ran = account.changed().isEmpty() ? Set.of() : account.checkedCode(judged.tests());
         Set<MethodKey> measured = account.changed().isEmpty() ? Set.of() : account.measuredCode(judged);
+        Function<MethodKey, MethodGap> reasons = account.changed().stream().allMatch(it -> ran.contains(it.key()))
+                ? key -> MethodGap.NO_TEST
+                : MethodGap.in(judged);
         List<String> gaps = SuiteGapRules.applyingTo(judged, /* saving= */ false);
         return new Checked(
                 account.isConclusive(judged.tests()),
@@ -107,7 +113,7 @@ public record Checked(
                         .toList(),
                 account.absent(),
                 account.changed().stream()
-                        .map(change -> method(change, ran, measured))
+                        .map(change -> method(change, ran, measured, reasons))
                         .toList(),
                 account.outside(),
                 false,
@@ -119,10 +125,15 @@ public record Checked(
                 List.of());
     }
 
-    private static Method method(CodeChange change, Set<MethodKey> ran, Set<MethodKey> measured) {
+    private static Method method(
+            CodeChange change, Set<MethodKey> ran, Set<MethodKey> measured, Function<MethodKey, MethodGap> reasons) {
         boolean checked = ran.contains(change.key());
         boolean onlyMeasured = !checked && measured.contains(change.key());
-        return new Method(ChangedCode.of(change), checked, onlyMeasured ? Optional.of(true) : Optional.empty());
+        return new Method(
+                ChangedCode.of(change),
+                checked,
+                onlyMeasured ? Optional.of(true) : Optional.empty(),
+                checked ? Optional.empty() : Optional.of(reasons.apply(change.key())));
     }
 
     Checked requiring(boolean allChanges, List<String> rules) {
@@ -211,7 +222,7 @@ public record Checked(
                 .filter(it -> kept.test(it.code()))
                 .map(it -> it.code().hasLambdaName()
                         ? it
-                        : new Method(place.apply(it.code()), it.checked(), it.measured()))
+                        : new Method(place.apply(it.code()), it.checked(), it.measured(), it.reason()))
                 .toList();
         List<Row> rows = notChecked.stream()
                 .map(row -> new Row(

@@ -44,6 +44,7 @@ import dev.postage.report.verdict.Bound;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.MethodGap;
 import dev.postage.report.verdict.MethodGrowth;
 import dev.postage.report.verdict.Movement;
 import dev.postage.report.verdict.Origin;
@@ -101,6 +102,7 @@ final class JsonMixIns {
             Map.entry(LargeGrowth.Site.class, SiteShape.class),
             Map.entry(LargeGrowth.Part.class, KebabCase.class),
             Map.entry(Unchecked.class, KebabCase.class),
+            Map.entry(MethodGap.class, KebabCase.class),
             Map.entry(Loop.class, KebabCase.class),
             Map.entry(Leaks.Kind.class, KebabCase.class),
             Map.entry(RowKind.class, KebabCase.class),

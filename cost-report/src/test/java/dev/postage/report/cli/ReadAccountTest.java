@@ -41,8 +41,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
         build(HEAVIER.replace("19", "7"), TESTS.replace("200", "201"));
         String sums = "1 pass, 1 edited; 2 changed methods: 1 checked, 1 not checked";
 
-        assertThat(check(0))
-                .contains(sums, "no checked test measured it: Unused.tax(Main.java:2)", "has changed: SkuTest.two");
+        assertThat(check(0)).contains(sums, "Unused.tax(Main.java:2) no test runs it", "has changed: SkuTest.two");
         assertThat(check(4, "--require-checked", "--json", "x.json")).contains(sums);
         assertThat(run(4, "merge", "x.json").out()).contains(sums);
 
@@ -56,7 +55,8 @@ final class ReadAccountTest extends BuiltProjectFixture {
         check(0);
 
         build(HEAVIER, ALL_EDITED);
-        assertThat(check(4)).contains("NOTHING WAS CHECKED", "2 edited; 1 changed method: 1 not checked");
+        assertThat(check(4))
+                .contains("No verdict: no test could be checked (edited)", "2 edited; 1 changed method: 1 not checked");
 
         turnIntoVersion5();
         assertThat(check(0)).contains("2 edited");

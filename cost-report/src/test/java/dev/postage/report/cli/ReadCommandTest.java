@@ -3,6 +3,7 @@ package dev.postage.report.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.Coverage;
+import dev.postage.agent.counts.UncountedCode;
 import dev.postage.report.sample.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,14 @@ final class ReadCommandTest extends ReadCommandFixture {
         read(3, "--limit", "*:blocks<=1");
         assertThat(read(4, "--save-baseline", "main").err()).contains("baseline main was not saved");
         assertThat(folder.resolve("baselines")).doesNotExist();
+    }
+
+    @Test
+    void namesAnUncountedInitialiserOnlyInTheDetails() throws IOException {
+        Coverage.Uncounted initialiser = new Coverage.Uncounted("a.B#<clinit>()V", "too large" + UncountedCode.TRACED);
+        write("two.counts", "17.0.15+6", List.of(initialiser), again(520));
+        assertThat(read(0).out()).doesNotContain("a.B");
+        assertThat(read(0, "--verbose").out()).contains("initialisers that were not counted", "a.B#<clinit>");
     }
 
     @Test

@@ -109,7 +109,8 @@ final class ReadMeasuredTest extends ReadCommandFixture {
                 .contains(
                         "CartTest.a was edited and costs more (instructions 6,000 -> 41,000)",
                         "Cart.m0(Cart.java:1), with 2,550 -> 40,000 instructions per call",
-                        "NOT CHECKED, because no checked test did most of its work");
+                        "Passed, but an edited test costs much more",
+                        "its tests have changed");
     }
 
     @Test

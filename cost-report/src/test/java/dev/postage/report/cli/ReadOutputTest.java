@@ -69,7 +69,7 @@ final class ReadOutputTest extends ReadCommandFixture {
 
         run(0, "merge", "loops.json", "good.json");
         assertThat(run(0, "merge", "a=good.json", "b=good.json").out())
-                .containsPattern("\na +4  no limits\nb +4  no limits\n")
+                .containsPattern("\na +4  counted, with no limit to check\nb +4  counted, with no limit to check\n")
                 .doesNotContain("CartTest.adds");
         String table = run(
                         3,
@@ -88,7 +88,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .rawOut();
 
         assertThat(table)
-                .startsWith("Broken limits in tests")
+                .startsWith("Failed: CartTest.removes breaks a limit.\n\nBroken limits in tests")
                 .contains("CartTest.removes (21)")
                 .endsWith(
                         "4 scenarios: 4 pass (no limits: 2); 8 tests in 2 suites: 7 pass (no limits), 1 fail (exit code 3)\n");
@@ -116,7 +116,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .out();
 
         assertThat(table)
-                .hasLineCount(49)
+                .hasSizeLessThan(5_000)
                 .contains("test2999", "and 2,963 more")
                 .doesNotContain("test0");
         assertThat(text("x.md")).contains("test2999").hasSizeLessThan(MarkdownReport.MOST_BYTES);

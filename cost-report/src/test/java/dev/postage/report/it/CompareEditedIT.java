@@ -91,7 +91,7 @@ final class CompareEditedIT {
                 .replaceAll("\\s+", " ");
 
         assertThat(out)
-                .startsWith("An old test now")
+                .startsWith("Passed, but an old test now")
                 .contains(
                         "TillTest.closes never ends on the new code",
                         "TillTest.adds overflows the stack on the new code: Till.add keeps calling itself",

@@ -77,7 +77,7 @@ final class GateIT {
                 .ends(3);
         assertThat(folder.resolve("result.md"))
                 .content()
-                .startsWith("### \u274c Postage, 1 scenario: 1 fail\n")
+                .startsWith("### \u274c Failed in ")
                 .contains("| objects | 1.0 | 2.0 | +1.0 | +100.0 % |")
                 .contains("| `" + Effort.class.getName() + ".handle(int, int)` |");
         assertThat(folder.resolve("summary.md")).hasContent("\n" + Files.readString(folder.resolve("result.md")));

@@ -53,8 +53,15 @@ public final class HtmlReport {
                         Resources.text(HtmlReport.class, "report.css")
                                 + Resources.text(HtmlReport.class, "source.css")
                                 + writer.tabRules(),
-                "colour", Html.cssClass(page.tone()),
-                "headline", XmlEscaper.escaped(page.headline()),
+                "colour", Html.cssClass(page.verdict().tone()),
+                "title", XmlEscaper.escaped(page.verdict().plain()),
+                "headline", Html.text(page.verdict()).markup(),
+                "guidance",
+                        page.guidance().isEmpty()
+                                ? ""
+                                : Html.text(page.guidance())
+                                        .inBlock("p class=\"guidance\"")
+                                        .markup(),
                 "counts", XmlEscaper.escaped(page.summary()),
                 "conditions", XmlEscaper.escaped(String.join(" \u00b7 ", page.conditions())),
                 "content", content.markup());

@@ -38,6 +38,10 @@ public final class MarkdownReport {
             new MarkdownWriter(Abridged.ALL, 3),
             new MarkdownWriter(Abridged.ALL, 1));
 
+    /** For a harmless change, of which a reviewer reads little more than the verdict. */
+    private static final List<MarkdownWriter> SHORT_WRITERS =
+            List.of(new MarkdownWriter(Abridged.NONE, 3), new MarkdownWriter(Abridged.ALL, 3));
+
     private MarkdownReport() {}
 
     /**
@@ -53,10 +57,12 @@ public final class MarkdownReport {
         List<Section> folded = harmless ? List.of() : shown(page, Display.FOLDED);
         int size = harmless ? HARMLESS_BYTES : size(report);
         List<String> omitted = new ArrayList<>();
-        String heading = "### " + sign(page.tone()) + " Postage, " + page.summary() + "\n";
+        String heading = heading(page);
         int used = RESERVED_BYTES + bytes(heading);
         // the first few tests show a cause as well as all of them do
-        List<MarkdownWriter> writers = WRITERS.subList(ReportSections.comparesCommits(report) ? 1 : 0, WRITERS.size());
+        List<MarkdownWriter> writers = harmless
+                ? SHORT_WRITERS
+                : WRITERS.subList(ReportSections.comparesCommits(report) ? 1 : 0, WRITERS.size());
         String start = write(open, writerFor(writers, open, size - used), MOST_BYTES - used, omitted);
         int left = size - used - bytes(start);
         String details = write(
@@ -70,6 +76,13 @@ public final class MarkdownReport {
                         ? details
                         : "\n" + MarkdownWriter.fold("Details", details.substring(1)))
                 + footer(page, omitted);
+    }
+
+    private static String heading(Page page) {
+        return "### " + sign(page.verdict().tone()) + " "
+                + MarkdownWriter.inline(page.verdict().in(Tone.PLAIN)) + "\n\n"
+                + (page.guidance().isEmpty() ? "" : MarkdownEscaper.text(page.guidance()) + "<br>")
+                + "<sub>Postage, " + page.summary() + "</sub>\n";
     }
 
     private static int size(ReportDocument report) {
@@ -124,7 +137,7 @@ public final class MarkdownReport {
     /** The sign in the heading tells a pass from a failure, but not whether a warning ends with exit code 0. */
     private static String footer(Page page, List<String> omitted) {
         List<String> sentences = new ArrayList<>();
-        if (page.exitCode() != 0 && page.tone() != Tone.BAD) {
+        if (page.exitCode() != 0 && page.verdict().tone() != Tone.BAD) {
             sentences.add("Exit code " + page.exitCode() + ".");
         }
         if (!omitted.isEmpty()) {

@@ -120,8 +120,11 @@ record MarkdownWriter(Abridged abridged, int visibleRows) {
         }
         List<T> rest = all.subList(most, all.size());
         String more = Content.andMore(rest.size(), noun);
+        String hint = noun.equals(Content.CHANGED_METHOD) ? ", which `--verbose` and the HTML page list" : "";
         return write.apply(all.subList(0, most)) + "\n"
-                + (abridged.includes(noun) || rest.size() > MAX_FOLDED ? more + "\n" : fold(more, write.apply(rest)));
+                + (abridged.includes(noun) || rest.size() > MAX_FOLDED
+                        ? more + hint + "\n"
+                        : fold(more, write.apply(rest)));
     }
 
     static String fold(String title, String content) {
@@ -178,7 +181,7 @@ record MarkdownWriter(Abridged abridged, int visibleRows) {
         return MarkdownEscaper.lineStart(inline(text)) + "\n";
     }
 
-    private static String inline(Text text) {
+    static String inline(Text text) {
         String spans = join(text.spans(), MarkdownWriter::span, "").strip();
         boolean bold = text.tone() == Tone.STRONG || text.tone() == Tone.BAD;
         return bold && !spans.isEmpty() ? "**" + spans + "**" : spans;

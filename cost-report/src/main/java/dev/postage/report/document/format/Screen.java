@@ -36,6 +36,7 @@ record Screen(int rows, int parts, Detail detail) {
     /** Omits nothing from a report that fits, and saves rendering all of one that doesn't. */
     static final Screen LARGEST = new Screen(MOST_LINES, MOST_LINES, Detail.WHOLE);
 
+    private static final int LINES_OF_PLAIN_PASS = 6;
     private static final int LINES_OF_HARMLESS_CHANGE = 10;
     private static final int LINES_OF_FAILURE = 25;
     private static final int LINES_PER_FURTHER_FAILURE = 12;
@@ -79,12 +80,14 @@ record Screen(int rows, int parts, Detail detail) {
         return fit(lines, screens, body, ending);
     }
 
-    /** Renders the answer to a harmless change in a few lines; empty if its notes need more. */
+    /** Renders the answer to a harmless change in six lines, or with its caveats in ten; empty if they need more. */
     static Optional<String> fitHarmless(Function<Screen, String> report) {
-        return IntStream.iterate(USUAL_ROWS, rows -> rows >= FEWEST_METHODS, rows -> rows - 1)
+        List<String> texts = IntStream.iterate(USUAL_ROWS, rows -> rows >= FEWEST_METHODS, rows -> rows - 1)
                 .mapToObj(rows -> report.apply(new Screen(rows, MOST_LINES, Detail.ALL)))
                 .flatMap(text -> Stream.of(text, text.replace("\n\n", "\n")))
-                .filter(text -> text.lines().count() <= LINES_OF_HARMLESS_CHANGE)
+                .toList();
+        return Stream.of(LINES_OF_PLAIN_PASS, LINES_OF_HARMLESS_CHANGE)
+                .flatMap(most -> texts.stream().filter(text -> text.lines().count() <= most))
                 .findFirst();
     }
 

@@ -2,11 +2,13 @@ package dev.postage.report.document.format;
 
 import dev.postage.report.document.Finding;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Prominence;
 import dev.postage.report.document.layout.Prominence.Display;
 import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.ReportSections;
 import dev.postage.report.document.section.comparison.HistorySection;
@@ -15,6 +17,8 @@ import dev.postage.report.document.section.scenario.CostSection;
 import dev.postage.report.document.section.scenario.ExpensiveLines;
 import dev.postage.report.document.section.scenario.OtherMetrics;
 import dev.postage.report.document.section.table.Verbosity;
+import dev.postage.report.document.text.LineBreaks;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.BaselineUpdate;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +41,7 @@ public final class TerminalReport {
 
     private TerminalReport() {}
 
-    /** What went wrong or else the cost table, then any caveats, and a summary as the last line. */
+    /** The verdict, what went wrong or else the cost table, then any caveats, and a summary as the last line. */
     public static String render(ReportDocument report, boolean coloured) {
         return render(report, coloured, Verbosity.BRIEF);
     }
@@ -64,6 +68,7 @@ public final class TerminalReport {
     /** The start of {@link #withLines} that is known before the lines are: the main table, or else the empty string. */
     public static String preview(ReportDocument report, boolean coloured) {
         String table = new TerminalWriter(coloured)
+                .write(opening(ReportSections.forTerminal(report, Verbosity.BRIEF)))
                 .write(List.of(CostSection.of(report, Prominence.LEAD, true)))
                 .text();
         // a longer table may be cut to make room for the lines
@@ -104,7 +109,9 @@ public final class TerminalReport {
             // the user asked for the lines, so a failure must not crowd them out
             decisions.add(0, new ExpensiveLines(report).forTerminal(verbosity.lines()));
         }
+        Content opening = opening(page);
         BiFunction<Screen, List<Section>, String> whole = (screen, last) -> new TerminalWriter(coloured, screen)
+                .write(opening)
                 .write(sections)
                 .write(last)
                 .write(ending(page, List.of()))
@@ -114,8 +121,11 @@ public final class TerminalReport {
         }
         if (ReportSections.isHarmless(report)) {
             Optional<String> brief = Screen.fitHarmless(screen -> {
-                TerminalWriter writer =
-                        new TerminalWriter(coloured, screen).write(sections).write(decisions);
+                TerminalWriter writer = new TerminalWriter(coloured, screen)
+                        .hinting(hint)
+                        .write(opening)
+                        .write(sections)
+                        .write(decisions);
                 return writer.write(ending(page, writer.isComplete() ? List.of() : List.of(hint)))
                         .text();
             });
@@ -124,6 +134,7 @@ public final class TerminalReport {
             }
         }
         Function<Screen, String> body = screen -> new TerminalWriter(coloured, screen)
+                .write(opening)
                 .write(screen.sections(sections))
                 .text();
         Function<Screen, String> ending = screen -> "\n"
@@ -157,9 +168,22 @@ public final class TerminalReport {
                 && report.suites().isEmpty();
     }
 
+    /** Costs without limits have no verdict, and start with their table. */
+    private static Content opening(Page page) {
+        Text verdict = page.verdict().then(".");
+        Text both = verdict.then(" " + page.guidance());
+        if (verdict.tone() == Tone.PLAIN) {
+            return new Content();
+        }
+        return PlainText.width(both.plain()) <= LineBreaks.COLUMNS
+                        || page.guidance().isEmpty()
+                ? new Content().add(new Block.Paragraph(page.guidance().isEmpty() ? verdict : both))
+                : new Content().add(new Block.Paragraph(verdict)).paragraph(page.guidance());
+    }
+
     private static Content ending(Page page, List<String> hint) {
         String summary = page.summary() + " (exit code " + page.exitCode() + ")";
-        return new Content().gap().items(Tone.FAINT, hint).items(page.tone(), List.of(summary));
+        return new Content().gap().items(Tone.FAINT, hint).items(page.verdict().tone(), List.of(summary));
     }
 
     /** One row for each release of a library; the releases are the scenarios of the document. */

@@ -22,6 +22,7 @@ public final class TerminalWriter {
     private final boolean coloured;
     private final Screen screen;
     private boolean complete = true;
+    private String hint = "";
 
     /** Creates a writer that uses ANSI colours or not; the text is the same either way. */
     public TerminalWriter(boolean coloured) {
@@ -33,11 +34,19 @@ public final class TerminalWriter {
         this.screen = screen;
     }
 
+    /** Has the line that ends a shortened table of changed methods say how to see the rest. */
+    TerminalWriter hinting(String sentence) {
+        hint = sentence;
+        return this;
+    }
+
     /** Appends the sections that have content. */
     public TerminalWriter write(List<Section> sections) {
         for (Section section : sections) {
             if (!section.content().isEmpty()) {
-                gap();
+                if (!continuesVerdict(section)) {
+                    gap();
+                }
                 if (section.titledInTerminal()) {
                     sentence(section.fullTitle(), "");
                 }
@@ -45,6 +54,13 @@ public final class TerminalWriter {
             }
         }
         return this;
+    }
+
+    /** The only failure of a report has the verdict as its heading. */
+    private static boolean continuesVerdict(Section section) {
+        return !section.titledInTerminal()
+                && section.content().get(0) instanceof Block.Series series
+                && series.entries().get(0).get(0) instanceof Block.Labelled;
     }
 
     /** Appends content without a heading. */
@@ -58,7 +74,7 @@ public final class TerminalWriter {
         return out.toString();
     }
 
-    /** Whether no list or table has been cut so far. */
+    /** Whether no list or table has been cut without a hint so far. */
     boolean isComplete() {
         return complete;
     }
@@ -122,8 +138,12 @@ public final class TerminalWriter {
 
     private void omitted(int entries, String noun, String indent) {
         if (entries > 0) {
-            complete = false;
-            sentence(Text.of(Content.andMore(entries, noun)).in(Tone.FAINT), indent);
+            boolean hints = !hint.isEmpty() && noun.equals(Content.CHANGED_METHOD);
+            complete &= hints;
+            sentence(
+                    Text.of(Content.andMore(entries, noun) + (hints ? ". " + hint : ""))
+                            .in(Tone.FAINT),
+                    indent);
         }
     }
 

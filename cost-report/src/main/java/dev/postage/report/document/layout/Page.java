@@ -6,15 +6,15 @@ import java.util.List;
 /**
  * A whole report, ready to be written in any format.
  *
- * @param headline the result in a few words: {@code Every limit holds}
+ * @param verdict one sentence without a full stop, in the tone of the whole report; plain if no limit was set
+ * @param guidance how much was checked and what to do, in whole sentences; may be empty
  * @param summary how many scenarios got each verdict: {@code 3 scenarios: 2 pass, 1 fail}
- * @param tone the tone of headline and summary
  * @param exitCode of the command that measured
  * @param conditions the main conditions of the measurement, such as the Java version
  * @param sections sorted by prominence; empty ones are dropped
  */
 public record Page(
-        String headline, String summary, Tone tone, int exitCode, List<String> conditions, List<Section> sections) {
+        Text verdict, String guidance, String summary, int exitCode, List<String> conditions, List<Section> sections) {
     public Page {
         sections = sections.stream()
                 .filter(section -> !section.content().isEmpty())

@@ -2,10 +2,8 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
-import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Checked;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
@@ -14,11 +12,13 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.suite.SuiteWarnings;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
+import dev.postage.report.runs.Coverage;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.account.ExitPolicy;
@@ -29,9 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Says what a report has not checked. Rows that are new, failing or waived have notes in {@code SuiteWarnings}. */
 final class AccountNotes {
@@ -43,26 +41,11 @@ final class AccountNotes {
     static List<String> brief(ReportDocument report) {
         Account account = new Account(report);
         List<String> notes = new ArrayList<>();
-        ShardResult.in(report)
-                .ifPresent(result -> notes.add("This is only " + result.id()
-                        + ". For the verdict, give the JSON of all shards to 'postage merge'."));
-        if (account.checkedNothing()
-                && report.suites().stream()
-                        .anyMatch(suite -> !suite.checked().notChecked().isEmpty())) {
-            notes.add("NOTHING WAS CHECKED, because every test is " + reasons(report) + "."
-                    + (report.upgrade().isPresent()
-                            ? " Merge new or repaired tests first, from a branch of their own."
-                            : ""));
-        }
         notes.addAll(editedGrowth(report));
         List<String> missing = missingTests(report);
         if (!missing.isEmpty()) {
-            notes.add("Passed, but NOT CHECKED, because counts are missing on one side or both: "
+            notes.add("NOT CHECKED, because counts are missing on one side or both: "
                     + PlainText.abridged(missing, "; ", MAX_NAMED, "test") + "." + remedy(report));
-        }
-        // another shard's tests may well check those methods
-        if (ShardResult.in(report).isEmpty()) {
-            unmeasured(report).ifPresent(notes::add);
         }
         List<String> benchmarks = account.benchmarksOverBudget();
         if (!benchmarks.isEmpty()) {
@@ -114,40 +97,6 @@ final class AccountNotes {
                 + (perCall.isEmpty() ? "." : ", with " + perCall + " instructions per call.");
     }
 
-    /** Changed code that only ran on other threads has a note of its own. */
-    private static Optional<String> unmeasured(ReportDocument report) {
-        Set<String> onOtherThreads = report.suites().stream()
-                .flatMap(suite -> suite.notCompared().stream())
-                .flatMap(gaps -> gaps.changes().stream())
-                .map(change -> change.code().subject())
-                .collect(Collectors.toSet());
-        List<ChangedCode> methods = new Account(report)
-                .unmeasuredMethods().stream()
-                        .filter(code -> !onOtherThreads.contains(code.subject()))
-                        .toList();
-        if (methods.isEmpty()) {
-            return Optional.empty();
-        }
-        Set<ChangedCode> ran = Stream.concat(
-                        ChangedMethod.in(report).stream()
-                                .filter(method -> !method.costs().isEmpty())
-                                .map(ChangedMethod::code),
-                        report.suites().stream()
-                                .flatMap(suite -> suite.checked().changedMethods().stream())
-                                .filter(method -> method.measured().isPresent())
-                                .map(Checked.Method::code))
-                .collect(Collectors.toSet());
-        List<String> names = methods.stream()
-                .map(CauseFormatter::name)
-                .map(ShortNames::withoutPackage)
-                .toList();
-        String reason = methods.stream().anyMatch(ran::contains)
-                ? "no checked test did most of " + (methods.size() == 1 ? "its" : "their") + " work"
-                : "no checked test measured " + (methods.size() == 1 ? "it" : "them");
-        return Optional.of("Changed, but NOT CHECKED, because " + reason + ": "
-                + PlainText.abridged(names, "; ", MAX_NAMED, "method") + ".");
-    }
-
     private static List<String> missingTests(ReportDocument report) {
         return new Account(report)
                 .missingTests().stream()
@@ -156,7 +105,14 @@ final class AccountNotes {
                         .toList();
     }
 
-    private static String reasons(ReportDocument report) {
+    /** Whether any suite has rows that neither pass nor fail. */
+    static boolean hasUncheckedTests(ReportDocument report) {
+        return report.suites().stream()
+                .anyMatch(suite -> !suite.checked().notChecked().isEmpty());
+    }
+
+    /** Why tests were not checked, such as {@code new or edited}. */
+    static String reasons(ReportDocument report) {
         return report.suites().stream()
                 .flatMap(suite -> suite.checked().notChecked().stream())
                 .map(row -> word(row.reason()))
@@ -164,7 +120,7 @@ final class AccountNotes {
                 .collect(Collectors.joining(" or "));
     }
 
-    /** Every row that was not checked, with its reason, and every changed method that no other row ran. */
+    /** Every row that was not checked, with its reason, and the initialisers that were not counted. */
     static Section details(ReportDocument report, Prominence prominence) {
         Table rows = Table.light().listing("test");
         rows.header().text("name").text("reason");
@@ -177,11 +133,13 @@ final class AccountNotes {
                     .forEach(name -> rows.row().add(Cell.code(name)).text("did not run"));
         }
         missingTests(report).forEach(name -> rows.row().add(Cell.code(name)).text("counts are missing"));
+        List<String> initialisers = report.suites().stream()
+                .flatMap(suite -> suite.failedClasses().stream())
+                .filter(SuiteWarnings::isOneTimeWork)
+                .map(Coverage.Uncounted::className)
+                .toList();
         return new Content()
-                .labelled(
-                        "Changed methods that checked tests ran too little, or not at all:",
-                        new Content()
-                                .items(methods(report).stream().map(Text::code).toList()))
+                .labelled("Static initialisers that were not counted:", initialisers)
                 .labelled(
                         "Benchmarks that were left out to save time:",
                         new Content()
@@ -191,11 +149,6 @@ final class AccountNotes {
                                                 .toList()))
                 .labelled("", rows)
                 .toSection("Not checked", Tone.WARNING, prominence);
-    }
-
-    private static List<String> methods(ReportDocument report) {
-        return new Account(report)
-                .unmeasuredMethods().stream().map(CauseFormatter::name).toList();
     }
 
     private static String word(Unchecked reason) {

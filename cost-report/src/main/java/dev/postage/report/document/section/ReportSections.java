@@ -4,6 +4,7 @@ import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Finding;
 import dev.postage.report.document.Judgement.Word;
+import dev.postage.report.document.PatchCoverage;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.RunawayTest;
 import dev.postage.report.document.layout.Page;
@@ -13,6 +14,7 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.AcceptSections;
 import dev.postage.report.document.section.comparison.ChangeSections;
+import dev.postage.report.document.section.comparison.ChangedMethodSections;
 import dev.postage.report.document.section.comparison.ComparisonSection;
 import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.section.comparison.UpgradeSections;
@@ -79,6 +81,8 @@ public final class ReportSections {
         List<Section> sections = new ArrayList<>(
                 List.of(RunawaySection.of(report), GrowthSections.notices(report, failures(report) == 0)));
         FindingView.of(report).forEach(view -> sections.addAll(view.sections()));
+        PatchCoverage coverage = PatchCoverage.of(report);
+        sections.addAll(new ChangedMethodSections(report, coverage).sections());
         sections.addAll(notices(report, verbosity));
         sections.addAll(lines);
         List<TestedLineSections> tested = TestedLineSections.of(report);
@@ -90,7 +94,7 @@ public final class ReportSections {
                 .toUntitledSection("Notes", Prominence.FINDING));
         // ahead of the tables, which can use up the room that a comment has for folds
         sections.add(UpgradeSections.jars(report));
-        if (!report.hasOnlySuites()) {
+        if (!report.scenarios().isEmpty()) {
             sections.addAll(scenarios(report, flameLinks, verbosity));
         }
         boolean passed = failures(report) == 0;
@@ -115,10 +119,11 @@ public final class ReportSections {
         if (passed && !tested.isEmpty()) {
             sections.add(TestedLineSections.nextStep());
         }
+        Text verdict = new VerdictSentence(report, coverage).text();
         return new Page(
-                ReportSummary.headline(report),
+                verdict,
+                new Guidance(report, coverage, verdict).text(),
                 ReportSummary.verdictCounts(report),
-                ReportSummary.tone(report),
                 report.exitCode(),
                 ReportSummary.conditions(report),
                 sections);
@@ -140,7 +145,11 @@ public final class ReportSections {
         boolean verbose = verbosity.verbose();
         boolean tableLeads = !hasBreach(report) && !report.measured().isEmpty();
         boolean comparisonLeads = failures(report) == 0 && ComparisonSection.canLead(report);
-        List<Section> sections = new ArrayList<>(List.of(FailureSection.of(report, verbose)));
+        boolean alone = report.outcome() == ExitCode.LIMIT_BREACHED
+                && failures(report) == 1
+                && PatchCoverage.of(report).rows().isEmpty()
+                && Finding.in(report).isEmpty();
+        List<Section> sections = new ArrayList<>(List.of(FailureSection.of(report, verbose, !alone)));
         sections.addAll(UnjudgedSections.of(report));
         sections.addAll(List.of(
                 ThreadGrowth.withinLimits(report),

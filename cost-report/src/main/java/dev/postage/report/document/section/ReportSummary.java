@@ -1,17 +1,15 @@
 package dev.postage.report.document.section;
 
 import dev.postage.report.document.Account;
-import dev.postage.report.document.Finding;
 import dev.postage.report.document.Judgement;
+import dev.postage.report.document.PatchCoverage;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.TestSuite;
-import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.section.suite.SuiteSummary;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
-import dev.postage.report.document.text.UncheckedLimits;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.verdict.accept.Acceptance;
@@ -19,46 +17,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The overall result of a report, for its headline and its last line. */
+/** Counts the results of a report, for its last line. */
 final class ReportSummary {
     private ReportSummary() {}
-
-    static String headline(ReportDocument report) {
-        return RunawaySection.headline(report).orElseGet(() -> ofOutcome(report));
-    }
-
-    private static String ofOutcome(ReportDocument report) {
-        if (hasNoLimits(report)) {
-            return "What your code costs";
-        }
-        return switch (report.outcome()) {
-            case WITHIN_LIMITS ->
-                report.scenarios().isEmpty() && report.suites().isEmpty()
-                        ? "Nothing was measured"
-                        : anyUnchecked(report)
-                                ? "Some costs were not checked"
-                                : accepted(report) > 0
-                                        ? "Higher costs were accepted"
-                                        : ofFindings(report, false).orElse("All limits are met");
-            case LIMIT_BREACHED ->
-                ofFindings(report, true)
-                        .orElse(
-                                report.suites().isEmpty()
-                                        ? "A message costs more than its limit"
-                                        : "A limit is broken");
-            case NOT_COMPARABLE -> "Some costs could not be checked";
-            case IMPROVED -> "Messages cost less than before";
-            default -> "Not everything could be measured";
-        };
-    }
-
-    private static Optional<String> ofFindings(ReportDocument report, boolean failing) {
-        return views(report).flatMap(view -> view.headline(failing).stream()).findFirst();
-    }
 
     /** The sections lead from a message to the changed code, whereas the summary starts with that code. */
     private static Stream<FindingView> views(ReportDocument report) {
@@ -67,49 +31,9 @@ final class ReportSummary {
         return views.stream();
     }
 
-    static Tone tone(ReportDocument report) {
-        if (hasNoLimits(report)) {
-            return Tone.PLAIN;
-        }
-        return switch (report.outcome()) {
-            case WITHIN_LIMITS ->
-                anyUnchecked(report)
-                                || RunawaySection.headline(report).isPresent()
-                                || accepted(report) > 0
-                                || ofFindings(report, false).isPresent()
-                                || new Account(report).largeGrowth().findAny().isPresent()
-                        ? Tone.WARNING
-                        : Tone.GOOD;
-            case IMPROVED -> anyUnchecked(report) ? Tone.WARNING : Tone.IMPROVED;
-            case NOT_COMPARABLE -> Tone.WARNING;
-            default -> Tone.BAD;
-        };
-    }
-
-    private static boolean hasNoLimits(ReportDocument report) {
-        List<Account.Result> results = Stream.concat(
-                        report.scenarios().stream().map(Account::of),
-                        report.suites().stream().flatMap(suite -> Account.of(suite).stream()))
-                .distinct()
-                .toList();
-        return report.exitCode() == 0 && !anyUnchecked(report) && results.equals(List.of(Account.Result.NO_LIMITS));
-    }
-
     private static long accepted(ReportDocument report) {
         return new Account(report)
                 .acceptances().stream().filter(Acceptance::accepted).count();
-    }
-
-    private static boolean anyUnchecked(ReportDocument report) {
-        return UncheckedLimits.any(report)
-                || Finding.in(report).stream().anyMatch(Finding::varies)
-                || !new Account(report).uncheckedModules().isEmpty()
-                || !new Account(report).missingTests().isEmpty()
-                || !new Account(report).unmeasuredMethods().isEmpty()
-                || !new Account(report).benchmarksOverBudget().isEmpty()
-                || report.suites().stream()
-                        .anyMatch(suite -> Account.of(suite).contains(Account.Result.NOT_CHECKED)
-                                || suite.notCompared().isPresent());
     }
 
     /** For example {@code 43 tests: 41 pass, 2 fail; 6 changed methods: 5 checked, 1 new}. */
@@ -125,8 +49,10 @@ final class ReportSummary {
             parts.add(PlainText.counted(report.failed().size(), "failure"));
         }
         List<? extends ReportDocument.Entry> scenarios = withTests ? report.measured() : report.scenarios();
-        if (inShard && scenarios.isEmpty() && report.suites().isEmpty()) {
-            parts.add(report.failed().isEmpty() ? "no tests in this shard" : "no tests compared");
+        if (report.upgrade().isPresent()
+                && scenarios.isEmpty()
+                && report.suites().isEmpty()) {
+            parts.add(inShard && report.failed().isEmpty() ? "no tests in this shard" : "no tests compared");
         } else if (!scenarios.isEmpty() || report.suites().isEmpty()) {
             parts.add(PlainText.counted(scenarios.size(), "scenario") + ": "
                     + VerdictFormatter.sums(scenarios.stream().map(Account::of)));
@@ -153,21 +79,22 @@ final class ReportSummary {
             parts.add(PlainText.counted(account.benchmarksOverBudget().size(), "benchmark") + " not checked");
         }
         views(report).forEach(view -> view.checked().ifPresent(parts::add));
-        int changed = account.changedMethods().size();
+        PatchCoverage coverage = PatchCoverage.of(report);
+        int changed = coverage.rows().size();
         if (changed > 0) {
-            parts.add(PlainText.counted(changed, "changed method") + ": " + methodCounts(account, changed, inShard));
+            parts.add(PlainText.counted(changed, "changed method") + ": " + methodCounts(coverage, inShard));
         }
         views(report).forEach(view -> parts.addAll(view.counts()));
         return String.join("; ", parts);
     }
 
-    private static String methodCounts(Account account, int changed, boolean inShard) {
-        int unchecked = account.uncheckedMethods().size();
-        int unmeasured = account.unmeasuredMethods().size();
+    private static String methodCounts(PatchCoverage coverage, boolean inShard) {
+        int added =
+                (int) coverage.rows().stream().filter(PatchCoverage.Row::isNew).count();
         return Stream.of(
-                        Map.entry(changed - unchecked, " checked"),
-                        Map.entry(unchecked - unmeasured, " new"),
-                        Map.entry(unmeasured, inShard ? " left to the merge" : " not checked"))
+                        Map.entry(coverage.checked(), " checked"),
+                        Map.entry(added, " new"),
+                        Map.entry(coverage.unchecked().size() - added, inShard ? " left to the merge" : " not checked"))
                 .filter(count -> count.getKey() > 0)
                 .map(count -> Numbers.whole(count.getKey()) + count.getValue())
                 .collect(Collectors.joining(", "));

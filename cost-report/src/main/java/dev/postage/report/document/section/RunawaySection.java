@@ -19,7 +19,7 @@ final class RunawaySection {
                 RunawayTest.in(report).stream().map(RunawaySection::sentence).toList();
         return new Content()
                 .items(Tone.BAD, lines)
-                .toSection(headline(report).orElse(""), Tone.BAD, Prominence.OPENING);
+                .toUntitledSection("Old tests that no longer finish", Prominence.OPENING);
     }
 
     private static String sentence(RunawayTest test) {
@@ -30,8 +30,9 @@ final class RunawaySection {
                 + ". Check the calls that the edited test no longer makes.";
     }
 
-    static Optional<String> headline(ReportDocument report) {
-        return RunawayTest.in(report).stream().findFirst().map(test -> "An old test now " + test.problem());
+    /** For the verdict. */
+    static Optional<String> clause(ReportDocument report) {
+        return RunawayTest.in(report).stream().findFirst().map(test -> "an old test now " + test.problem());
     }
 
     /** For the summary, such as {@code 1 old test now overflows the stack}. */

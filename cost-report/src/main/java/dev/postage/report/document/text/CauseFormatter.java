@@ -4,6 +4,7 @@ import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.layout.Text;
 import dev.postage.report.verdict.LargeGrowth;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,12 +36,24 @@ public final class CauseFormatter {
         return GrowthFormatter.name(new LargeGrowth.Site(code.className(), code.method(), code.file(), code.line()));
     }
 
+    /** The same as code, without the package. */
+    public static Text shortName(ChangedCode code) {
+        return Text.code(code.file().isPresent() ? ShortNames.withoutPackage(name(code)) : name(code));
+    }
+
+    /** The rows that a cause makes more expensive, such as {@code 3 tests} or {@code GET /orders and 1 other}. */
+    public String rows(TestSuite.Cause cause) {
+        int rows = cause.tests().size();
+        return request(cause)
+                .map(name -> name + (rows == 1 ? "" : " and " + PlainText.counted(rows - 1, "other")))
+                .orElseGet(() -> counted(cause.tests().stream()
+                        .map(row -> setUps.contains(row.name()) ? RowKind.SET_UP : RowKind.TEST)));
+    }
+
     /** What follows the name of the cause, starting with a space: {@code has changed, and 3 tests that use it cost more}. */
     public String afterName(TestSuite.Cause cause) {
         int rows = cause.tests().size();
-        String subject = request(cause)
-                .map(name -> name + (rows == 1 ? "" : " and " + PlainText.counted(rows - 1, "other")))
-                .orElseGet(() -> tests(cause));
+        String subject = rows(cause) + (request(cause).isPresent() ? "" : " that " + relation(cause));
         return " " + verb(cause.code()) + ", and " + subject + (rows == 1 ? " costs" : " cost") + " more";
     }
 
@@ -54,16 +67,13 @@ public final class CauseFormatter {
                         : "the " + kinds.get(row.name()).name().toLowerCase(Locale.ROOT) + " " + row.name());
     }
 
-    private String tests(TestSuite.Cause cause) {
-        Stream<RowKind> rows =
-                cause.tests().stream().map(row -> setUps.contains(row.name()) ? RowKind.SET_UP : RowKind.TEST);
+    private static String relation(TestSuite.Cause cause) {
         // no test is seen to run a declaration, a resource or a static initialiser
         boolean indirect = cause.indirect().isPresent()
                 || cause.code().kind() == CodeChange.Kind.DECLARATION
                 || cause.code().kind() == CodeChange.Kind.RESOURCE
                 || cause.code().method().equals(Optional.of("<clinit>"));
-        return counted(rows) + " that "
-                + (indirect ? "may depend on it" : cause.tests().size() == 1 ? "uses it" : "use it");
+        return indirect ? "may depend on it" : cause.tests().size() == 1 ? "uses it" : "use it";
     }
 
     /** Such as {@code 2 tests and 1 set-up method}; {@code 0 tests} if there are no rows. */

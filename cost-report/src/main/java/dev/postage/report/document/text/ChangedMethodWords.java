@@ -22,6 +22,19 @@ public record ChangedMethodWords(ChangedMethod method) {
         return withoutPackage(CauseFormatter.name(method.code())).replace(".<clinit>", ".lambda$static");
     }
 
+    /** For a sentence: {@code Tariff.fee}. A method of an anonymous class is only known by its place. */
+    public String withoutPlace() {
+        return SourceNames.isAnonymous(method.code().className()) ? name() : name().replaceFirst("\\(.*", "");
+    }
+
+    /** Follows the word "costs" for a method that has grown: {@code 47 % more} or {@code 6.7 times as much}. */
+    public String growth() {
+        ChangedMethod.Compared cost = method.costs().get(0);
+        return cost.percent() >= 100
+                ? change(cost) + " as much"
+                : cost.percent() > 0 ? cost.percent() + " % more" : "more";
+    }
+
     /** Tells overloads apart: {@code Tariff.fee(String, int):42}. */
     public String withParameters() {
         ChangedCode code = method.code();

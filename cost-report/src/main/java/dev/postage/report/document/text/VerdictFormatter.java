@@ -53,7 +53,7 @@ public final class VerdictFormatter {
             return "nothing measured";
         }
         if (all.stream().allMatch(row -> row == Account.Result.NO_LIMITS)) {
-            return "no limits";
+            return "counted, with no limit to check";
         }
         return all.stream()
                 .collect(Collectors.groupingBy(VerdictFormatter::word, TreeMap::new, Collectors.toList()))

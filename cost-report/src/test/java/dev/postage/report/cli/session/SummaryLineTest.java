@@ -30,6 +30,6 @@ final class SummaryLineTest {
         TestConsole console = new TestConsole(folder, Map.of());
 
         assertThat(console.execute("merge", "a.json", "--chart", "/dev/full")).isEqualTo(1);
-        assertThat(console.out()).endsWith("\n\n1 scenario: no limits (exit code 1)\n");
+        assertThat(console.out()).endsWith("\n\n1 scenario: counted, with no limit to check (exit code 1)\n");
     }
 }

@@ -92,10 +92,10 @@ final class RunawaysTest {
 
         assertThat(report.exitCode()).isZero();
         assertThat(TerminalReport.render(report, false))
-                .startsWith("An old test now overflows the stack")
+                .startsWith("Passed, but an old test now overflows the stack")
                 .contains("A.runs", "Cart.m5 keeps calling itself");
         assertThat(MarkdownReport.render(report).lines().findFirst().orElseThrow())
-                .contains("Postage, 1 old test now overflows the stack;");
+                .endsWith("Passed, but an old test now overflows the stack");
     }
 
     private List<RunawayTest> failed(String atBase, String message) throws Exception {

@@ -170,7 +170,7 @@ final class ShardsTest {
                 .contains("1 changed method: 1 left to the merge")
                 .doesNotContain("NOT CHECKED");
         assertThat(TerminalReport.render(merge(shards), false))
-                .contains("1 changed method: 1 not checked", "Changed, but NOT CHECKED");
+                .contains("1 changed method: 1 not checked", "no test runs it");
     }
 
     @Test

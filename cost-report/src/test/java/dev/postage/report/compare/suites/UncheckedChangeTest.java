@@ -61,7 +61,7 @@ final class UncheckedChangeTest {
         ReportDocument withCode = whole(Map.of("files", TEST, "change", "m1", "base", base, "now", now));
 
         assertThat(onlyTests.exitCode()).as(story).isZero();
-        assertThat(TerminalReport.render(onlyTests, false)).doesNotContain("NOTHING WAS CHECKED");
+        assertThat(TerminalReport.render(onlyTests, false)).doesNotContain("No verdict");
         assertThat(List.of(withBuild, withCode))
                 .as(story)
                 .extracting(ReportDocument::exitCode)

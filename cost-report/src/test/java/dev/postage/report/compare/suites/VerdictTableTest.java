@@ -7,7 +7,10 @@ import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.format.HtmlReport;
+import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
+import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Waiver;
 import java.io.IOException;
@@ -36,9 +39,18 @@ final class VerdictTableTest {
 
     private static final Pattern KEY = Pattern.compile(
             "(base|now|mixed)( again| narrow| plain| seeded)?|code|change|hot|options|limit|accept|jar|outside|module"
-                    + "|broken|cached|verdict|rule|needs|waiver|says|never says|saves|then runs");
+                    + "|broken|cached|verdict|rule|needs|waiver|opens|says|never says|saves|then runs");
 
     private static final Pattern OPTIONS = Pattern.compile("( ?(strict|require-checked|rerun|save|in-place))*");
+
+    private static final Map<ExitCode, String> OPENINGS = Map.of(
+            ExitCode.WITHIN_LIMITS, "Passed|Nothing compared: ",
+            ExitCode.LIMIT_BREACHED, "Failed: ",
+            ExitCode.NOT_COMPARABLE, "No verdict: ",
+            ExitCode.FAILED, "Error in ");
+
+    private static final Map<String, String> SIGNS =
+            Map.of("pass", "\u2705", "neutral", "\u2139\ufe0f", "warning", "\u26a0\ufe0f", "failure", "\u274c");
 
     @TempDir
     Path folder;
@@ -118,6 +130,10 @@ final class VerdictTableTest {
 
         assertThat(verdictOf(report)).as("%s%n%s", story, screen).isEqualTo(script.get("verdict"));
         assertThat(rulesOf(report)).as(story).isEqualTo(script.getOrDefault("rule", ""));
+        assertThat(screen).as(story).matches("(?s)(" + OPENINGS.get(report.outcome()) + ").*");
+        if (script.containsKey("opens")) {
+            assertOpening(script.get("opens").split(" \\| ", 2), report, screen);
+        }
         if (script.containsKey("waiver")) {
             assertThat(report.suites().get(0).limits())
                     .as(story)
@@ -130,6 +146,18 @@ final class VerdictTableTest {
         }
         if (script.containsKey("never says")) {
             assertThat(screen).doesNotContain(script.get("never says"));
+        }
+    }
+
+    private static void assertOpening(String[] signAndText, ReportDocument report, String screen) {
+        String verdict = signAndText[1].split("\\. ", 2)[0];
+        assertThat(screen.replaceAll("\\s+", " ")).startsWith(signAndText[1]);
+        assertThat(MarkdownReport.render(report).replace("`", ""))
+                .startsWith("### " + SIGNS.get(signAndText[0]) + " " + verdict + "\n");
+        assertThat(HtmlReport.render(report, List.of()).replaceAll("</?(code|span|wbr)[^>]*>", ""))
+                .contains("<h1>" + verdict + "</h1>");
+        if (signAndText[1].endsWith("Nothing to do.")) {
+            assertThat(screen.lines()).hasSizeLessThanOrEqualTo(6);
         }
     }
 

@@ -27,9 +27,9 @@ final class HtmlReportTest {
     @Test
     void startsWithTheVerdict() throws Exception {
         assertThat(page(SampleReports.breaches()))
-                .contains("<h1>A message costs more than its limit</h1>")
+                .contains("<h1>Failed: <code>raw</code> and 2 others break their limits</h1>")
                 .contains("5 scenarios: 2 pass (improved: 1), 3 fail");
-        assertThat(page(SampleReports.loops())).contains("<h1>All limits are met</h1>", "measure with --lines");
+        assertThat(page(SampleReports.loops())).contains("<h1>Passed: all limits are met</h1>", "measure with --lines");
         assertThat(HtmlReport.render(SampleSource.report(false), List.of())).contains("<h1>What your code costs</h1>");
         assertThat(page(new Report(List.of(), false))).contains("<h1>Nothing was measured</h1>");
     }

@@ -31,7 +31,8 @@ final class ManyModulesTest {
     @Test
     void listsTheModulesOnlyInTheDetails() throws Exception {
         assertThat(TerminalReport.render(report(0), false))
-                .isEqualTo("A test timed out.\n\n30 tests in 30 suites: 30 pass (exit code 0)\n");
+                .startsWith("Passed: all limits are met. No method is new or changed. Compared 30 tests.")
+                .endsWith("\nA test timed out.\n\n30 tests in 30 suites: 30 pass (exit code 0)\n");
         assertThat(TerminalReport.render(report(0), false, new Verbosity(true, false)))
                 .containsPattern("module29 +1 +1 pass");
     }
@@ -40,7 +41,7 @@ final class ManyModulesTest {
     void showsTheFirstCausesOnOneScreen() throws Exception {
         String text = TerminalReport.render(report(10), false);
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
-        assertThat(text).contains("Till0", "Till1", "Till2", "and 6 more causes", "A test timed out.", "10 fail");
+        assertThat(text).contains("Till0", "Till1", "Till2", "and 7 more causes", "A test timed out.", "10 fail");
     }
 
     @Test

@@ -45,7 +45,9 @@ final class ManyScenariosTest {
         String text = TerminalReport.render(report, false);
 
         assertThat(text.lines()).as("%s", text).hasSizeLessThanOrEqualTo(50);
-        assertThat(text).startsWith("scenario299: ").contains("\nand 295 more scenarios\n", "300 fail");
+        assertThat(text)
+                .containsPattern("^Failed: .* and 299 others break their limits.\n\nscenario299: ")
+                .contains("\nand 296 more scenarios\n", "300 fail");
         assertThat(MarkdownReport.render(report))
                 .hasSizeLessThan(MarkdownReport.MOST_BYTES)
                 .contains("and 295 more scenarios");

@@ -43,9 +43,9 @@ final class MarkdownReportTest {
     }
 
     @Test
-    void anEmptyReportIsOneLine() {
+    void anEmptyReportClaimsNoPass() {
         assertThat(MarkdownReport.render(ReportDocument.of(new Report(List.of(), false))))
-                .startsWith("### \u2705 Postage, 0 scenarios: nothing measured\n");
+                .startsWith("### \u2139\ufe0f Nothing was measured\n");
     }
 
     @Test
@@ -100,7 +100,8 @@ final class MarkdownReportTest {
         String text = MarkdownReport.render(ReportDocument.of(new Report(results, false)));
         assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(MarkdownReport.MOST_BYTES);
         assertThat(text)
-                .startsWith("### \u274c Postage, 800 scenarios: 400 pass (no limits), 400 fail (error)\n")
+                .startsWith("### \u274c Error in `failed-0`: &#60;")
+                .contains(" (and 399 more errors)\n", "Postage, 800 scenarios: 400 pass (no limits), 400 fail (error)")
                 .contains("- `failed-0`: ", "\nand 397 more scenarios\n", "Left out for brevity: ");
     }
 }

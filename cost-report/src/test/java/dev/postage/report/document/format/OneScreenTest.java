@@ -70,7 +70,7 @@ final class OneScreenTest {
         assertThat(TerminalReport.render(report, false))
                 .containsPattern("per message +1\\.0 +1\\.1 +change")
                 .contains("--limit '*:time<=+960%'")
-                .startsWith("raw: each message takes an estimated 2.9 µs instead of 300 ns\n")
+                .startsWith("Failed in raw: each message takes an estimated 2.9 µs instead of 300 ns.\n")
                 .doesNotContain("baseline");
     }
 

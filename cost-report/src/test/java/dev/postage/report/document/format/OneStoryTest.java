@@ -49,7 +49,7 @@ final class OneStoryTest {
                 .after(copying(38_000).instructions(1_000_000).with("locks.instructions", 1_000));
 
         assertThat(headline(judged))
-                .matches(".*: each message does [0-9.]+ times the work \\(about 38 µs -> 220 µs\\)");
+                .matches(".*: each message does [0-9.]+ times the work \\(about 38 µs -> 220 µs\\)\\.");
     }
 
     @Test

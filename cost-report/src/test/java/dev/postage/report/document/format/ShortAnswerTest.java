@@ -57,17 +57,21 @@ final class ShortAnswerTest {
         change(CodeChange.Kind.ADDED, "shop.Till", "doubled", "()V", Optional.empty(), 5);
 
         assertThat(TerminalReport.render(report(false), false)).isEqualTo("""
-                changed method             calls  instructions/call  objects/call  total
-                Till.doubled(Till.java:7)      1                  5             0    new
+                Nothing compared: only new tests run the changed method. Nothing to do.
+
+                changed method             calls  instructions/call  objects/call  method's total
+                Till.doubled(Till.java:7)      1                  5             0             new  only new tests run it
 
                 300 tests: 299 pass, 1 new; 1 changed method: 1 new (exit code 0)
                 """);
         assertThat(MarkdownReport.render(report(false))).isEqualTo("""
-                ### \u2705 Postage, 300 tests: 299 pass, 1 new; 1 changed method: 1 new
+                ### \u2139\ufe0f Nothing compared: only new tests run the changed method
 
-                | changed method | calls | instructions/call | objects/call | total |
-                | :-- | --: | --: | --: | --: |
-                | `Till.doubled(Till.java:7)` | 1 | 5 | 0 | new |
+                Nothing to do.<br><sub>Postage, 300 tests: 299 pass, 1 new; 1 changed method: 1 new</sub>
+
+                | changed method | calls | instructions/call | objects/call | method's total |  |
+                | :-- | --: | --: | --: | --: | :-- |
+                | `Till.doubled(Till.java:7)` | 1 | 5 | 0 | new | only new tests run it |
                 """);
     }
 
@@ -86,13 +90,23 @@ final class ShortAnswerTest {
     }
 
     @Test
-    void namesALambdaThatNoTestRanAtItsOwnLine() throws Exception {
+    void namesALambdaThatNoTestRanInTheRowOfItsMethod() throws Exception {
         change(CodeChange.Kind.CHANGED, "shop.Till", "clean", "()V", Optional.of(100L), 100);
         unchecked("lambda$clean$0");
         unchecked("lambda$clean$1");
 
         assertThat(TerminalReport.render(report(false), false))
-                .contains("measured it: Till.lambda$clean$0(Till.java:3).", "; 1 changed method: 1 not checked");
+                .contains("no test runs a lambda in the changed method.", "same  lambda in line 3: no test runs it")
+                .contains("; 1 changed method: 1 not checked")
+                .containsOnlyOnce("Till.clean")
+                .doesNotContain("Nothing compared", "lambda$");
+    }
+
+    @Test
+    void listsBoilerplateAfterTheOtherUncheckedMethods() throws Exception {
+        List.of("equals", "hashCode", "toString", "checkOut").forEach(this::unchecked);
+
+        assertThat(TerminalReport.render(report(false), false)).containsSubsequence("Till.checkOut", "Till.equals");
     }
 
     @Test
@@ -144,9 +158,12 @@ final class ShortAnswerTest {
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(10);
         assertThat(text)
                 .contains(
-                        "more changed methods", "no checked test measured it: Till.unused(Till.java:3)", "For details");
+                        "more changed methods",
+                        "Checked 60 of 61 changed methods: no test runs the other.",
+                        "For details");
         assertThat(comment.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(2_000);
-        assertThat(comment).contains("Till.method0", "Till.unused", "60 checked, 1 not checked");
+        assertThat(comment)
+                .contains("Till.method0", "which `--verbose` and the HTML page list", "60 checked, 1 not checked");
     }
 
     @Test
@@ -181,7 +198,8 @@ final class ShortAnswerTest {
     }
 
     private void unchecked(String method) {
-        account.add("{\"checked\": false, \"code\": " + CODE.formatted("added", "shop.Till", method, "()V") + "}");
+        account.add("{\"checked\": false, \"reason\": \"no-test\", \"code\": "
+                + CODE.formatted("added", "shop.Till", method, "()V") + "}");
     }
 
     private void change(
@@ -196,7 +214,8 @@ final class ShortAnswerTest {
                 kind, type, Optional.of(name), Optional.of(descriptor), Optional.of("Till.java"), Optional.of(7));
         methods.add(new ChangedMethod(
                 code, List.of(cost), Optional.empty(), false, acceptance, List.of(), advice, Optional.empty()));
-        account.add("{\"checked\": " + before.isPresent() + ", \"code\": "
+        account.add("{\"checked\": " + before.isPresent() + (before.isEmpty() ? ", \"reason\": \"new-tests\"" : "")
+                + ", \"code\": "
                 + CODE.formatted(kind == CodeChange.Kind.ADDED ? "added" : "changed", type, name, descriptor) + "}");
     }
 

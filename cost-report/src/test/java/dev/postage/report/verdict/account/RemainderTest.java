@@ -55,8 +55,11 @@ final class RemainderTest {
 
         assertThat(Comparisons.text(
                         Comparisons.check(folder, with(Place.REMAINDER, 16).withNewTest(false), EDITED)))
-                .startsWith("Broken limits, 17 times the work in the background")
-                .contains("save the baseline again", "(exit code 3)");
+                .startsWith("Failed: there is much more work on background threads.")
+                .contains(
+                        "Broken limits, 17 times the work in the background",
+                        "save the baseline again",
+                        "(exit code 3)");
         assertThat(Comparisons.text(
                         Comparisons.check(folder, with(Place.REMAINDER, 16).withNewTest(true), EDITED)))
                 .contains("More work on background threads", "(exit code 0)");

@@ -5,10 +5,12 @@ import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.document.Account;
-import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.PatchCoverage;
+import dev.postage.report.document.PatchCoverage.Row;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Cell;
 import dev.postage.report.document.layout.Content;
@@ -17,7 +19,9 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.ChangedMethodWords;
+import dev.postage.report.document.text.GapWords;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
@@ -44,6 +48,7 @@ public final class ChangedMethodSections {
     private static final Text NOTICE = Text.of("notice").in(Tone.WARNING);
 
     private final ReportDocument report;
+    private final List<Row> rows;
     private final List<ChangedMethod> measured;
 
     /** What the rest of the report says about a method, by its name in a {@code Postage-Accept} line. */
@@ -55,7 +60,7 @@ public final class ChangedMethodSections {
     /** The causes of reads that grow with the data, by the same name. */
     private final Set<String> reading = new HashSet<>();
 
-    public ChangedMethodSections(ReportDocument report) {
+    public ChangedMethodSections(ReportDocument report, PatchCoverage coverage) {
         this.report = report;
         report.suites().stream()
                 .flatMap(suite -> suite.notices().stream())
@@ -79,22 +84,27 @@ public final class ChangedMethodSections {
         ChangedMethod.in(report).stream()
                 .filter(method -> method.costs().stream().anyMatch(ChangedMethod.Compared::hasGrown))
                 .forEach(method -> unseen.remove(method.cause()));
-        measured = ChangedMethod.in(report).stream()
-                .filter(method -> !method.costs().isEmpty())
-                .sorted(Comparator.comparing(
-                                (ChangedMethod method) -> mark(method).tone() != Tone.BAD)
-                        .thenComparing(method -> mark(method).equals(Text.EMPTY)))
+        // another shard's tests may well check a method that has no cost here
+        boolean inShard = ShardResult.in(report).isPresent();
+        rows = coverage.rows().stream()
+                .filter(row -> row.cost().isPresent()
+                        || (!inShard && (row.gap().isPresent() || row.method().isPresent())))
+                .sorted(Comparator.comparing((Row row) -> mark(row).tone() != Tone.BAD)
+                        .thenComparing(row -> mark(row).equals(Text.EMPTY)))
+                .toList();
+        measured = rows.stream()
+                .filter(row -> row.cost().isPresent())
+                .flatMap(row -> row.method().stream())
                 .toList();
     }
 
     /** The table opens the report, unless something else fails it. */
     public List<Section> sections() {
-        Content brief = measured.isEmpty() ? new Content() : new Content().add(table(1));
+        Content brief = rows.isEmpty() ? new Content() : new Content().add(table(1));
         brief.items(
-                        "finding",
-                        Stream.concat(measured.stream().flatMap(this::doubling), advice())
-                                .toList())
-                .items(Tone.WARNING, unmeasured());
+                "finding",
+                Stream.concat(measured.stream().flatMap(this::doubling), advice())
+                        .toList());
         Content rest = measured.stream().anyMatch(method -> method.costs().size() > 1)
                 ? new Content().add(table(Integer.MAX_VALUE))
                 : new Content();
@@ -113,27 +123,54 @@ public final class ChangedMethodSections {
         Table table = Table.light().listing(Content.CHANGED_METHOD);
         table.header()
                 .text(Content.CHANGED_METHOD, "in")
-                .numbers("calls", "instructions/call", "objects/call", "SQL/call", "rows/call", "total")
-                .text("");
-        for (ChangedMethod method : measured) {
-            ChangedMethodWords words = new ChangedMethodWords(method);
-            String name = overloads.get(method.cause()) > 1 ? words.withParameters() : words.name();
-            method.costs().stream()
-                    .limit(costsOfEach)
-                    .forEach(cost -> table.row()
-                            .add(Cell.code(name))
-                            .text(inTests ? "" : cost.in())
-                            .numbers(
-                                    ChangedMethodWords.bothSides(cost, side -> Numbers.whole(side.calls())),
-                                    perCall(cost, ChangedMethod.Totals::instructions),
-                                    perCall(cost, ChangedMethod.Totals::objects),
-                                    perCall(cost, ChangedMethod.Totals::sqlStatements)
-                                            .replaceFirst("^0$", ""),
-                                    cost.readsMoreRows() ? perCall(cost, ChangedMethod.Totals::sqlRows) : "")
-                            .add(total(method, cost))
-                            .add(Cell.text(cost.moved() ? Text.of("moved") : mark(method, cost))));
+                .numbers("calls", "instructions/call", "objects/call", "SQL/call", "rows/call", "method's total")
+                .text(measured.isEmpty() ? "why it was not checked" : "");
+        for (Row row : rows) {
+            Cell name = Cell.code(row.method()
+                    .map(ChangedMethodWords::new)
+                    .map(words -> overloads.get(words.method().cause()) > 1 ? words.withParameters() : words.name())
+                    .orElseGet(() -> CauseFormatter.shortName(row.code()).plain()));
+            if (row.cost().isEmpty()) {
+                table.row()
+                        .add(name)
+                        .text("")
+                        .numbers("", "", "", "", "", "")
+                        .text(reason(row).orElse("checked"));
+                continue;
+            }
+            ChangedMethod method = row.method().orElseThrow();
+            for (ChangedMethod.Compared cost :
+                    method.costs().stream().limit(costsOfEach).toList()) {
+                table.row()
+                        .add(name)
+                        .text(inTests ? "" : cost.in())
+                        .numbers(
+                                ChangedMethodWords.bothSides(cost, side -> Numbers.whole(side.calls())),
+                                perCall(cost, ChangedMethod.Totals::instructions),
+                                perCall(cost, ChangedMethod.Totals::objects),
+                                perCall(cost, ChangedMethod.Totals::sqlStatements)
+                                        .replaceFirst("^0$", ""),
+                                cost.readsMoreRows() ? perCall(cost, ChangedMethod.Totals::sqlRows) : "")
+                        .add(total(method, cost))
+                        .add(Cell.text(remark(row, cost.moved() ? Text.of("moved") : mark(method, cost))));
+            }
         }
         return table.withoutEmptyColumns();
+    }
+
+    private static Optional<String> reason(Row row) {
+        String lambda = row.lambda()
+                .map(code ->
+                        "lambda" + code.line().map(line -> " in line " + line).orElse("") + ": ")
+                .orElse("");
+        return row.gap().map(gap -> lambda + GapWords.of(gap).remark());
+    }
+
+    private Text remark(Row row, Text mark) {
+        return reason(row)
+                .filter(reason -> ShardResult.in(report).isEmpty())
+                .map(reason -> mark.then((mark.isEmpty() ? "" : "; ") + reason))
+                .orElse(mark);
     }
 
     /** An embedded database or a persistence context gets cheaper when it is asked the wrong way, which is no gain. */
@@ -152,8 +189,8 @@ public final class ChangedMethodSections {
                 cost, side -> ChangedMethodWords.perCall(metric.applyAsLong(side), side.calls()));
     }
 
-    private Text mark(ChangedMethod method) {
-        return mark(method, method.costs().get(0));
+    private Text mark(Row row) {
+        return row.cost().map(cost -> mark(row.method().orElseThrow(), cost)).orElse(Text.EMPTY);
     }
 
     /**
@@ -201,19 +238,5 @@ public final class ChangedMethodSections {
         return places.entrySet().stream()
                 .map(each -> Text.code(PlainText.abridged(each.getValue(), ", ", MAX_NAMED, "line"))
                         .then(": " + each.getKey()));
-    }
-
-    /** The note on unchecked methods names most of those that have no cost. */
-    private List<String> unmeasured() {
-        Set<String> named = new Account(report)
-                .uncheckedMethods().stream().map(ChangedCode::family).collect(Collectors.toSet());
-        List<String> names = ChangedMethod.in(report).stream()
-                .filter(method -> method.costs().isEmpty() && !named.contains(method.cause()))
-                .map(method -> new ChangedMethodWords(method).name())
-                .toList();
-        return names.isEmpty()
-                ? List.of()
-                : List.of("Changed, but without a measured cost: "
-                        + PlainText.abridged(names, "; ", MAX_NAMED, "method") + ".");
     }
 }

@@ -1,27 +1,24 @@
 package dev.postage.report.document.section.comparison;
 
+import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.text.ChangedMethodWords;
-import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.verdict.accept.AcceptLine;
+import dev.postage.report.verdict.accept.Acceptance;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows the changed methods. */
 record ChangedMethodView(ReportDocument report) implements FindingView {
-    /** A pass mentions the changed methods that grew this much, so that it does not read as an all-clear. */
-    private static final int NOTABLE_PERCENT = 5;
-
-    @Override
-    public List<Section> sections() {
-        return new ChangedMethodSections(report).sections();
-    }
-
     @Override
     public Stream<Failure> failures() {
         return methods()
@@ -56,26 +53,30 @@ record ChangedMethodView(ReportDocument report) implements FindingView {
     }
 
     @Override
-    public Optional<String> headline(boolean failing) {
-        if (failing || methods().noneMatch(method -> method.doubled().isPresent() || method.repeatsMock())) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                methods().anyMatch(ChangedMethod::takesNewLock)
-                        ? "A changed method takes a new lock"
-                        : "A changed method costs at least twice as much");
+    public Optional<Text> verdict(boolean failing) {
+        Set<String> accepted = new Account(report)
+                .acceptances().stream()
+                        .filter(Acceptance::accepted)
+                        .map(each -> AcceptLine.ownerOf(each.cause()))
+                        .collect(Collectors.toSet());
+        return methods()
+                .filter(method -> failing ? method.fails() : method.doubled().isPresent() || method.repeatsMock())
+                .filter(method -> failing || !accepted.contains(method.cause()))
+                .findFirst()
+                .map(method ->
+                        Text.code(new ChangedMethodWords(method).withoutPlace()).then(problem(method)));
     }
 
-    @Override
-    public List<String> counts() {
-        long higher = methods()
-                .filter(method -> method.doubled().isPresent()
-                        || method.costs().stream().anyMatch(cost -> !cost.moved() && cost.percent() >= NOTABLE_PERCENT))
-                .count();
-        String noun = new Account(report).changedMethods().isEmpty() ? "changed method" : "method";
-        return higher > 0 && (report.exitCode() == 0 || methods().anyMatch(ChangedMethod::fails))
-                ? List.of(PlainText.counted(higher, noun) + (higher == 1 ? " costs more" : " cost more"))
-                : List.of();
+    private static String problem(ChangedMethod method) {
+        if (method.takesNewLock()) {
+            return " takes a new lock";
+        }
+        return method.doubled()
+                .map(metric ->
+                        metric == Metric.INSTRUCTIONS && method.costs().get(0).percent() >= 100
+                                ? " costs " + new ChangedMethodWords(method).growth()
+                                : " has at least doubled its " + MetricWords.name(metric))
+                .orElse(" calls a mock for each item, which may be an N+1 query");
     }
 
     private Stream<ChangedMethod> methods() {

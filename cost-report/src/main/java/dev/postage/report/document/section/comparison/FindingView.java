@@ -3,6 +3,7 @@ package dev.postage.report.document.section.comparison;
 import dev.postage.report.document.Finding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +38,10 @@ public interface FindingView {
                 .toList();
     }
 
-    /** For the terminal, Markdown and HTML. */
-    List<Section> sections();
+    /** For the terminal, Markdown and HTML. The table of changed methods is not here, since every check has one. */
+    default List<Section> sections() {
+        return List.of();
+    }
 
     /** For JUnit XML and the early verdict. */
     Stream<Failure> failures();
@@ -46,11 +49,13 @@ public interface FindingView {
     /** For GitHub and GitLab. */
     Stream<Annotation> annotations();
 
-    /** The headline of a report that fails, or of one that passes; empty if this kind suggests none. */
-    Optional<String> headline(boolean failing);
+    /** The clause that says why the report fails, or what to look at in one that passes; empty if there is none. */
+    Optional<Text> verdict(boolean failing);
 
     /** For the last line of the report, such as {@code 1 new N+1 read}. */
-    List<String> counts();
+    default List<String> counts() {
+        return List.of();
+    }
 
     /** What the last line says before the changed methods, if this kind is checked even when nothing is found. */
     default Optional<String> checked() {

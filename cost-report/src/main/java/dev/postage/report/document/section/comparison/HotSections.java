@@ -233,9 +233,8 @@ public final class HotSections {
 
     private static Text cause(HotMethod.Cost cost) {
         HotMethod.Cause cause = cost.cause().orElseThrow();
-        String name = CauseFormatter.name(cause.code());
         return Text.of(cause.measured() ? "Added by " : "The likeliest cause is ")
-                .then(Text.code(cause.code().file().isPresent() ? ShortNames.withoutPackage(name) : name))
+                .then(CauseFormatter.shortName(cause.code()))
                 .then(cause.action().isEmpty() ? "." : ", which " + cause.action() + ".");
     }
 

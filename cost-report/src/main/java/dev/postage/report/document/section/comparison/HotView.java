@@ -3,6 +3,7 @@ package dev.postage.report.document.section.comparison;
 import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,13 +42,13 @@ record HotView(ReportDocument report) implements FindingView {
     }
 
     @Override
-    public Optional<String> headline(boolean failing) {
-        return failures().findAny().map(any -> "A message costs more than its limit");
-    }
-
-    @Override
-    public List<String> counts() {
-        return List.of();
+    public Optional<Text> verdict(boolean failing) {
+        return HotMethod.in(report).stream()
+                .filter(failing ? HotMethod::fails : HotMethod::varies)
+                .findFirst()
+                .map(method -> Text.of("the hot method ")
+                        .then(Text.code(method.name()))
+                        .then(failing ? " costs more than its limit" : " may cost more than its limit"));
     }
 
     @Override

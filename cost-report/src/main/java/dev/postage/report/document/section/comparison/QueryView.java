@@ -4,6 +4,7 @@ import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Section;
+import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.text.PlainText;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +38,18 @@ record QueryView(ReportDocument report) implements FindingView {
     }
 
     @Override
-    public Optional<String> headline(boolean failing) {
+    public Optional<Text> verdict(boolean failing) {
         return QueryFinding.in(report).stream()
-                .filter(failing ? QueryFinding::fails : QueryFinding::readsMore)
-                .findAny()
-                .map(query -> failing
-                        ? "A read grows with the data"
-                        : ItemWaste.isOne(query.waste()) ? "A read may grow with the data" : "A query reads more rows");
+                .filter(query -> failing
+                        ? query.fails()
+                        : query.readsMore() && query.acceptance().isEmpty())
+                .findFirst()
+                .map(query -> Text.code(query.waste().line().position())
+                        .then(
+                                !ItemWaste.isOne(query.waste())
+                                        ? " reads more rows"
+                                        : (query.waste().rule().equals(ItemWaste.READ) ? " has" : " may have")
+                                                + " a new N+1 loop, with one read for each item"));
     }
 
     @Override

@@ -31,8 +31,12 @@ import java.util.stream.Stream;
 public final class FailureSection {
     private FailureSection() {}
 
-    /** The broken limits and their causes. Only a verbose report shows SQL statements in full. */
-    public static Section of(ReportDocument report, boolean verbose) {
+    /**
+     * The broken limits and their causes. Only a verbose report shows SQL statements in full.
+     *
+     * @param headed false if the verdict just above is the heading of the only failure
+     */
+    public static Section of(ReportDocument report, boolean verbose, boolean headed) {
         List<Measured> broken = report.measured().stream()
                 .filter(measured -> !Breaches.ranked(measured).isEmpty())
                 .toList();
@@ -40,7 +44,7 @@ public final class FailureSection {
                 .series(
                         "scenario",
                         Block.Series.ranked(broken, FailureSection::growth),
-                        measured -> breach(report, measured, verbose));
+                        measured -> breach(report, measured, verbose, headed));
         List<String> advice = breaches(report)
                 .flatMap(measured -> Advice.toAccept(report, measured).stream())
                 .distinct()
@@ -56,18 +60,17 @@ public final class FailureSection {
         return Severity.factor(worst.actual(), worst.before());
     }
 
-    private static Content breach(ReportDocument report, Measured measured, boolean verbose) {
+    private static Content breach(ReportDocument report, Measured measured, boolean verbose, boolean headed) {
         List<LimitCheck> broken = Breaches.ranked(measured);
         Content limits = Diagnosis.of(measured)
                 .gap()
                 .add(LimitSections.broken(broken, Sides.of(report, measured), SizeSections.atSize(measured)))
                 .add(Diagnosis.sideEffects(measured));
         Breaches.widened(broken).ifPresent(limits::explanation);
-        return new Content()
-                .add(new Block.Subsection(
-                        measured.name(),
-                        Headline.of(measured),
-                        limits.add(where(report, measured, verbose)).blocks()));
+        limits.add(where(report, measured, verbose));
+        return headed
+                ? new Content().add(new Block.Subsection(measured.name(), Headline.of(measured), limits.blocks()))
+                : new Content().indented(limits);
     }
 
     /** The paths, statements or types behind a breach, and its source lines. If no line can be blamed, the methods that grew most. */

@@ -119,6 +119,18 @@ public final class SuiteFailures {
                 .map(amounts -> Numbers.value(amounts.of(EXCEPTIONS)).longValue());
     }
 
+    /** The causes that fail the suites, in the order of this section. */
+    public static List<Cause> causes(ReportDocument report) {
+        SuiteFailures failures = new SuiteFailures();
+        report.suites().forEach(suite -> failures.add(suite, new SuiteTables(suite), ""));
+        return failures.ranked();
+    }
+
+    private List<Cause> ranked() {
+        return Block.Series.ranked(
+                causes.values(), cause -> SuiteTables.growth(explained.getOrDefault(cause.code(), List.of())));
+    }
+
     private static String sizeOfRemainder(ReportDocument report) {
         return new Account(report)
                 .largeGrowth()
@@ -218,12 +230,10 @@ public final class SuiteFailures {
         new Account(report)
                 .acceptances().stream().filter(Acceptance::accepted).forEach(each -> accepted.add(each.cause()));
         boolean hasTable = !ChangedMethod.in(report).isEmpty();
-        List<Cause> ranked = Block.Series.ranked(
-                causes.values(), cause -> SuiteTables.growth(explained.getOrDefault(cause.code(), List.of())));
         Content content = new Content()
                 .series(
                         "cause",
-                        ranked,
+                        ranked(),
                         cause -> new Content()
                                 .gap()
                                 .add(new Block.Paragraph(Text.code(CauseFormatter.name(cause.code()))

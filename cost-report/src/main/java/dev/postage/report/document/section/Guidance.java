@@ -1,0 +1,104 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.Finding;
+import dev.postage.report.document.PatchCoverage;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ShardResult;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.text.GapWords;
+import dev.postage.report.document.text.Numbers;
+import dev.postage.report.document.text.PlainText;
+import java.util.List;
+
+/** Words what follows a report's verdict: how much of the change was checked, and what the author should do. */
+record Guidance(ReportDocument report, PatchCoverage coverage, Text verdict) {
+    /** Empty if the report is not about a change in the code. */
+    String text() {
+        if (ShardResult.in(report).isPresent()) {
+            return "For the verdict on the whole change, give the JSON of all shards to 'postage merge'.";
+        }
+        boolean isChange =
+                ReportSections.comparesCommits(report) || !Finding.in(report).isEmpty();
+        return (checked(isChange) + " " + (isChange ? action() : report.exitCode() == 0 ? help() : "")).strip();
+    }
+
+    private String checked(boolean isChange) {
+        int all = coverage.rows().size();
+        if (all == 0) {
+            return isChange && !report.suites().isEmpty() ? withoutMethods() : "";
+        }
+        String methods = PlainText.counted(all, "changed method");
+        if (coverage.unchecked().isEmpty()) {
+            return verdict.plain().contains("changed method")
+                    ? ""
+                    : "Checked "
+                            + (all == 1
+                                    ? "the only changed method"
+                                    : all == 2 ? "both changed methods" : "all " + methods)
+                            + ".";
+        }
+        String reasons = GapWords.reasons(coverage);
+        if (verdict.plain().endsWith(reasons)) {
+            return "";
+        }
+        return (coverage.checked() == 0 && reasons.contains("changed method")
+                        ? "Not checked"
+                        : "Checked " + Numbers.whole(coverage.checked()) + " of " + methods)
+                + ": " + reasons + ".";
+    }
+
+    private String withoutMethods() {
+        long compared = report.suites().stream()
+                .flatMap(suite -> Account.of(suite).stream())
+                .filter(Account.Result::isCompared)
+                .count();
+        int jars = report.upgrade().orElseThrow().jars().size();
+        return verdict.tone() == Tone.STRONG
+                ? ""
+                : "No method is new or changed. Compared " + PlainText.counted(compared, "test")
+                        + (jars == 0 ? "." : ", with " + PlainText.counted(jars, "changed jar") + ".");
+    }
+
+    private String action() {
+        return switch (report.outcome()) {
+            case WITHIN_LIMITS, IMPROVED ->
+                verdict.tone() == Tone.WARNING ? "That does not block the merge, but look at it first." : merge();
+            case LIMIT_BREACHED ->
+                new Account(report).acceptances().isEmpty()
+                        ? "Make it cheaper before you merge."
+                        : "Before you merge, make it cheaper or accept the cost as shown below.";
+            case NOT_COMPARABLE -> "That blocks the merge. " + remedy();
+            default -> "Fix that before you merge.";
+        };
+    }
+
+    private String remedy() {
+        if (new Account(report).checkedNothing() && AccountNotes.hasUncheckedTests(report)) {
+            return "Merge new or repaired tests first, from a branch of their own.";
+        }
+        return help().isEmpty() ? "The notes below say why." : help();
+    }
+
+    private String merge() {
+        if (ChangedMethod.in(report).stream()
+                .anyMatch(method -> !method.advice().isEmpty())) {
+            return "You can merge; the advice below is optional. " + help();
+        }
+        return help().isEmpty() ? "Nothing to do." : "You can merge. " + help();
+    }
+
+    /** A new method has no earlier cost, whatever the author does. */
+    private String help() {
+        List<String> steps = coverage.unchecked().stream()
+                .filter(row -> !row.isNew())
+                .map(row -> row.gap().orElseThrow())
+                .sorted()
+                .map(gap -> GapWords.of(gap).help())
+                .distinct()
+                .toList();
+        return steps.isEmpty() ? "" : "To check more, " + String.join(", and ", steps) + ".";
+    }
+}

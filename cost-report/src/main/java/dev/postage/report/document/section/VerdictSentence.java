@@ -1,0 +1,307 @@
+package dev.postage.report.document.section;
+
+import dev.postage.report.cost.code.changes.CodeChange;
+import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedMethod;
+import dev.postage.report.document.Finding;
+import dev.postage.report.document.Judgement;
+import dev.postage.report.document.Measured;
+import dev.postage.report.document.PatchCoverage;
+import dev.postage.report.document.ReportDocument;
+import dev.postage.report.document.ShardResult;
+import dev.postage.report.document.TestSuite;
+import dev.postage.report.document.layout.Text;
+import dev.postage.report.document.layout.Tone;
+import dev.postage.report.document.section.comparison.FindingView;
+import dev.postage.report.document.section.suite.SuiteFailures;
+import dev.postage.report.document.text.CauseFormatter;
+import dev.postage.report.document.text.ChangedMethodWords;
+import dev.postage.report.document.text.GapWords;
+import dev.postage.report.document.text.GrowthFormatter;
+import dev.postage.report.document.text.Headline;
+import dev.postage.report.document.text.PlainText;
+import dev.postage.report.document.text.ShortNames;
+import dev.postage.report.document.text.UncheckedLimits;
+import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.accept.Acceptance;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Words the sentence that opens a report in every format. Its tone is a warning only if the author should act, and
+ * plain only if no limit was set, so that there is no verdict.
+ */
+record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
+    private static final int ERROR_WIDTH = 80;
+
+    /** Without a full stop. */
+    Text text() {
+        return switch (report.outcome()) {
+            case WITHIN_LIMITS -> pass();
+            case LIMIT_BREACHED -> failure().in(Tone.BAD);
+            case NOT_COMPARABLE -> Text.of("No verdict: " + obstacle()).in(Tone.WARNING);
+            case IMPROVED ->
+                Text.of("Improved: messages cost less than before")
+                        .in(unchecked().isPresent() ? Tone.WARNING : Tone.IMPROVED);
+            default -> error().in(Tone.BAD);
+        };
+    }
+
+    private Text pass() {
+        if (hasNoLimits()) {
+            return Text.of("What your code costs");
+        }
+        if (report.scenarios().isEmpty()
+                && report.suites().isEmpty()
+                && report.upgrade().isEmpty()) {
+            return Text.of("Nothing was measured").in(Tone.STRONG);
+        }
+        Optional<Text> warning = RunawaySection.clause(report)
+                .map(Text::of)
+                .or(() -> ofFindings(finding -> true, false))
+                .or(() -> outsideRows(growth -> true))
+                .or(this::editedGrowth)
+                .or(() -> unchecked().map(Text::of));
+        Optional<Text> ofShard = ShardResult.in(report)
+                .map(shard ->
+                        Text.of("No verdict yet: this is only " + shard.id()).in(Tone.STRONG));
+        return ofShard.or(() -> warning.map(
+                        clause -> Text.of("Passed, but ").then(clause).in(Tone.WARNING)))
+                .or(() -> accepted().or(this::movement).map(clause -> passed(clause)))
+                .or(() -> nothingCompared()
+                        .map(why -> Text.of("Nothing compared: " + why).in(Tone.STRONG)))
+                .orElseGet(() -> passed(Text.of(noGrowth())));
+    }
+
+    private Optional<Text> outsideRows(Predicate<LargeGrowth> chosen) {
+        return new Account(report)
+                .largeGrowth()
+                .filter(chosen)
+                .findFirst()
+                .map(growth -> Text.of("there is much more work " + GrowthFormatter.where(growth.part())));
+    }
+
+    private Optional<Text> editedGrowth() {
+        return report.suites().stream()
+                .flatMap(suite -> suite.checked().notChecked().stream())
+                .filter(row -> row.growth().isPresent())
+                .findFirst()
+                .map(row -> Text.of("an edited test costs much more"));
+    }
+
+    private static Text passed(Text clause) {
+        return Text.of("Passed: ").then(clause).in(Tone.GOOD);
+    }
+
+    private boolean hasNoLimits() {
+        return unchecked().isEmpty()
+                && results().distinct().toList().equals(List.of(Account.Result.NO_LIMITS))
+                && report.upgrade().isEmpty();
+    }
+
+    private Stream<Account.Result> results() {
+        return Stream.concat(
+                report.scenarios().stream().map(Account::of),
+                report.suites().stream().flatMap(suite -> Account.of(suite).stream()));
+    }
+
+    private Optional<Text> ofFindings(Predicate<Finding> chosen, boolean failing) {
+        return FindingView.of(report, chosen).stream()
+                .flatMap(view -> view.verdict(failing).stream())
+                .findFirst();
+    }
+
+    /** What the author has to repair. Between commits, a test that fails or varies at both is not their doing. */
+    private Optional<String> unchecked() {
+        Account account = new Account(report);
+        if (!account.uncheckedModules().isEmpty()) {
+            int modules = account.uncheckedModules().size();
+            return Optional.of(
+                    PlainText.counted(modules, "module") + (modules == 1 ? " was" : " were") + " not checked");
+        }
+        if (!account.missingTests().isEmpty()) {
+            return Optional.of("some tests have no counts");
+        }
+        boolean inSuites = report.upgrade().isEmpty()
+                && report.suites().stream()
+                        .anyMatch(suite -> Account.of(suite).contains(Account.Result.NOT_CHECKED)
+                                || suite.notCompared().isPresent());
+        return inSuites || UncheckedLimits.any(report) ? Optional.of("some costs were not checked") : Optional.empty();
+    }
+
+    private Optional<Text> accepted() {
+        List<String> causes = new Account(report)
+                .acceptances().stream()
+                        .filter(Acceptance::accepted)
+                        .map(Acceptance::cause)
+                        .toList();
+        return causes.stream()
+                .findFirst()
+                .map(first -> Text.of("a commit message accepts the higher cost of ")
+                        .then(withOthers(Text.code(first), causes.size(), "other change")));
+    }
+
+    private List<ChangedMethod> compared() {
+        return coverage.rows().stream()
+                .filter(row -> row.cost()
+                        .filter(cost -> cost.ranTwice() && !cost.moved())
+                        .isPresent())
+                .flatMap(row -> row.method().stream())
+                .toList();
+    }
+
+    private Optional<Text> movement() {
+        List<ChangedMethod> compared = compared();
+        Optional<Text> gain = compared.stream()
+                .filter(method -> isCheaper(method.costs().get(0)))
+                .findFirst()
+                .map(method -> name(method).then(" is " + -method.costs().get(0).percent() + " % cheaper"));
+        Optional<Text> growth = growth(compared.stream()
+                        .filter(method -> method.costs().get(0).hasGrown()
+                                && !isCheaper(method.costs().get(0)))
+                        .toList())
+                .or(this::notice)
+                .map(clause -> clause.then(", but within the limits"));
+        return Stream.concat(gain.stream(), growth.stream())
+                .reduce((one, other) -> one.then("; ").then(other));
+    }
+
+    private static boolean isCheaper(ChangedMethod.Compared cost) {
+        return cost.percent() <= -PatchCoverage.NOTABLE_PERCENT && !cost.readsMoreRows();
+    }
+
+    private static Optional<Text> growth(List<ChangedMethod> grown) {
+        return grown.stream().findFirst().map(method -> {
+            String others = grown.size() == 1 ? "" : ", and " + PlainText.counted(grown.size() - 1, "other") + " grew";
+            return name(method).then(" costs " + new ChangedMethodWords(method).growth() + others);
+        });
+    }
+
+    private Optional<Text> notice() {
+        boolean grown = results().anyMatch(result -> result == Account.Result.NOTICE);
+        return grown ? Optional.of(Text.of("some costs have grown")) : Optional.empty();
+    }
+
+    private static Text name(ChangedMethod method) {
+        return Text.code(new ChangedMethodWords(method).withoutPlace());
+    }
+
+    /** Changed libraries and scenarios are compared even if no changed method is. */
+    private Optional<String> nothingCompared() {
+        boolean onlyMethods = report.measured().isEmpty()
+                && report.upgrade().filter(upgrade -> upgrade.jars().isEmpty()).isPresent();
+        if (!onlyMethods || coverage.checked() > 0 || !compared().isEmpty()) {
+            return Optional.empty();
+        }
+        if (coverage.rows().isEmpty()) {
+            return results().anyMatch(result -> result == Account.Result.PASS)
+                    ? Optional.empty()
+                    : Optional.of("no method has changed, and " + noTest());
+        }
+        String reasons = GapWords.reasons(coverage);
+        return Optional.of(
+                reasons.contains("changed method")
+                        ? reasons
+                        : "no test could check the "
+                                + GapWords.methods(coverage.rows().size(), "changed"));
+    }
+
+    private String noGrowth() {
+        boolean hasCosts = coverage.rows().stream()
+                .filter(row -> row.gap().isEmpty())
+                .allMatch(row -> row.cost()
+                        .filter(cost -> cost.ranTwice() && !cost.moved())
+                        .isPresent());
+        if (coverage.checked() == 0 || !hasCosts) {
+            return "all limits are met";
+        }
+        String methods =
+                GapWords.methods(coverage.checked(), coverage.unchecked().isEmpty() ? "changed" : "checked");
+        return coverage.checked() == 1
+                ? "the " + methods + " costs no more than before"
+                : (coverage.checked() == 2 ? "neither" : "none") + " of the " + methods + " costs more";
+    }
+
+    private Text failure() {
+        List<Measured> broken = report.measured().stream()
+                .filter(measured -> measured.verdict() == Judgement.Word.BREACH)
+                .toList();
+        Optional<Text> inCode = ofFindings(Predicate.not(Finding::followsRows), true)
+                .or(() -> cause(SuiteFailures.causes(report)))
+                .or(() -> ofFindings(Finding::followsRows, true));
+        if (inCode.isEmpty() && broken.size() == 1) {
+            return Text.of("Failed in ").then(Text.code(broken.get(0).name())).then(": " + Headline.of(broken.get(0)));
+        }
+        List<String> rows = Stream.concat(
+                        broken.stream().map(Measured::name),
+                        report.suites().stream()
+                                .flatMap(suite -> suite.limits(Outcome.BROKEN).stream())
+                                .map(check -> ShortNames.withoutPackage(check.name())))
+                .distinct()
+                .toList();
+        return Text.of("Failed: ")
+                .then(inCode.or(() -> rows.stream()
+                                .findFirst()
+                                .map(first -> withOthers(Text.code(first), rows.size(), "other")
+                                        .then(rows.size() == 1 ? " breaks a limit" : " break their limits")))
+                        .or(() -> outsideRows(LargeGrowth::fails))
+                        .orElse(Text.of("a limit is broken")));
+    }
+
+    private Optional<Text> cause(List<TestSuite.Cause> causes) {
+        return causes.stream().findFirst().map(first -> {
+            long rows = results()
+                    .filter(result -> result == Account.Result.OVER_LIMIT)
+                    .count();
+            String subject = new CauseFormatter(report.suites()).rows(first);
+            boolean runs = first.code().method().isPresent() && first.code().kind() != CodeChange.Kind.REMOVED;
+            Text name = Text.of(runs ? "" : "the change to ").then(CauseFormatter.shortName(first.code()));
+            return withOthers(name, causes.size(), "other change")
+                    .then((first.indirect().isPresent() ? " probably" : "")
+                            + (causes.size() == 1 ? " makes " : " make ")
+                            + (causes.size() == 1 ? subject : PlainText.counted(rows, "test"))
+                            + " too expensive");
+        });
+    }
+
+    private static Text withOthers(Text first, int all, String noun) {
+        return all == 1 ? first : first.then(" and " + PlainText.counted(all - 1, noun));
+    }
+
+    private String obstacle() {
+        Account account = new Account(report);
+        if (account.checkedNothing() && AccountNotes.hasUncheckedTests(report)) {
+            return noTest();
+        }
+        if (Finding.in(report).stream().anyMatch(Finding::lacksCheck)) {
+            return "a hot method was not checked";
+        }
+        boolean required =
+                report.suites().stream().anyMatch(suite -> suite.checked().required());
+        return unchecked()
+                .orElse(
+                        required && !coverage.unchecked().isEmpty()
+                                ? "every changed method must be checked"
+                                : "some costs could not be checked");
+    }
+
+    private String noTest() {
+        return "no test could be checked"
+                + (AccountNotes.hasUncheckedTests(report) ? " (" + AccountNotes.reasons(report) + ")" : "");
+    }
+
+    /** The first error, up to its details. */
+    private Text error() {
+        int more = report.failed().size() - 1;
+        return report.failed().stream()
+                .findFirst()
+                .map(first -> Text.of("Error in ")
+                        .then(Text.code(first.name()))
+                        .then(": " + PlainText.shortened(first.failure().split("[:.;](\\s|$)|\\R", 2)[0], ERROR_WIDTH))
+                        .then(more == 0 ? "" : " (and " + PlainText.counted(more, "more error") + ")"))
+                .orElse(Text.of("Error: not everything could be measured"));
+    }
+}
