@@ -53,9 +53,6 @@ public record RepeatedCall(
         /** The file or resource that it opens, in all messages. */
         FILE,
 
-        /** Its first argument, which is a string, in all messages. Only earlier releases use it. */
-        TEXT,
-
         /** A text that it parses, and its other input, in different messages that do not contain that text. */
         SAME_TEXT,
 

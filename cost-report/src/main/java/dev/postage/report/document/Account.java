@@ -270,6 +270,13 @@ public record Account(ReportDocument report) {
                 .toList();
     }
 
+    /** How each row of the report ends. */
+    public Stream<Result> results() {
+        return Stream.concat(
+                report.scenarios().stream().map(Account::of),
+                report.suites().stream().flatMap(suite -> of(suite).stream()));
+    }
+
     /** How a scenario, a cost test or a row of a service ends. */
     public static Result of(ReportDocument.Entry entry) {
         if (!(entry instanceof Measured measured)) {

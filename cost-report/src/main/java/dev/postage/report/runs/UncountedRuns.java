@@ -94,6 +94,11 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
         return code.reason().endsWith(UncountedCode.TRACED);
     }
 
+    /** Whether uncounted code is a static initialiser, which no test is charged for anyway. */
+    public static boolean isOneTimeWork(Coverage.Uncounted code) {
+        return code.className().contains("#<clinit>") && isTraced(code);
+    }
+
     /** As the code reports itself: without a descriptor. */
     private static String name(Coverage.Uncounted code) {
         return code.className().replaceFirst("\\(.*", "").replace('#', '.');

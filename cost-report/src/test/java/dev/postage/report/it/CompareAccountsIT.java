@@ -77,7 +77,7 @@ final class CompareAccountsIT {
 
         assertThat(compare().ends(4).out())
                 .contains("counts are missing on one side or both: TillTest. Changed code may have run there.")
-                .doesNotContain("did not run", "new", "not in the baseline");
+                .doesNotContain("did not run", "1 new", "not in the baseline");
     }
 
     @Test

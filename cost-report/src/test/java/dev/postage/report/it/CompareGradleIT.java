@@ -43,7 +43,7 @@ final class CompareGradleIT {
         shop.test("tool", "test", "TillTest", "for (int i = 0; i < 100_000; i++) Till.add();");
 
         assertThat(shop.compareIn(".").ends(4).out())
-                .contains("Kit.size", "every test is edited", "tool/src/admin/java")
+                .contains("Kit.size", "no test could be checked (edited)", "tool/src/admin/java")
                 .doesNotContain("Till.add(");
     }
 

@@ -91,7 +91,8 @@ final class CompareMavenIT {
         shop.commit();
         shop.till("core", MANY);
 
-        assertThat(shop.compareIn("core").ends(0).out()).contains("NOT CHECKED", "end the command with: -- verify");
+        assertThat(shop.compareIn("core").ends(0).out())
+                .contains("Nothing compared", "end the command with: -- verify");
         assertThat(shop.compareIn("core", "--", "clean", "verify").ends(3).out())
                 .contains("TillIT.adds", "Till.add(Till.java:4)");
     }

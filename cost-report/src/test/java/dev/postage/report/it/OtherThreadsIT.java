@@ -58,7 +58,7 @@ final class OtherThreadsIT {
         assertThat(run("count --save-baseline main", "worker 1000 2.1").ends(0).out())
                 .contains("Relay: counted main, but not worker (");
         assertThat(run("count --baseline main", "sender 2000 2.1").ends(0).out())
-                .startsWith("More work on other threads")
+                .startsWith("Passed: some costs have grown, but within the limits.\n\nMore work on other threads")
                 .contains("Relay.run keeps sender busy.");
 
         String failure = run("count --baseline main --json report.json", "sender 100000 2.1")

@@ -29,7 +29,7 @@ final class PageIT {
         assertThat(run.out()).containsOnlyOnce("postage.yaml:4\n");
         assertThat(folder.resolve("page.html"))
                 .content()
-                .contains("<h1>A message costs more than its limit</h1>", "1 scenario: 1 fail")
+                .contains("<h1>Failed in <code>steps</code>: ", "1 scenario: 1 fail")
                 .contains(
                         "Effort.handle(Effort.java:38)", "Most expensive lines, per message", "charged to its callers");
     }

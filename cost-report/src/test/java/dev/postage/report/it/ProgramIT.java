@@ -54,9 +54,7 @@ final class ProgramIT {
         List<String> options =
                 List.of("report", "--at", "12,24", "--limit", "*:blocks<=0", "--delivery", MESSAGES + "#handle");
         assertThat(run(options, MESSAGES, "plain", "{n}").ends(3).out()).containsOnlyOnce("  --limit\n");
-        assertThat(folder.resolve("report.html"))
-                .content()
-                .contains("<h1>A message costs more than its limit</h1>", MESSAGES);
+        assertThat(folder.resolve("report.html")).content().contains("<h1>Failed in ", MESSAGES);
     }
 
     @Test

@@ -182,7 +182,7 @@ public final class MethodMeters {
         String findings = PostageMethodCosts.byLine ? PostageRepeats.first.findings() : "";
         for (RepeatedCall call :
                 findings.isEmpty() ? List.<RepeatedCall>of() : RepeatedCall.in(Map.of(RepeatedCall.ENTRY, findings))) {
-            sites.add(call.kind() == RepeatedCall.Kind.TEXT ? "" : siteOf(call.call()));
+            sites.add(siteOf(call.call()));
         }
         CodeUse.Builder reading = new CodeUse.Builder();
         for (int id = 0; id < freeCalls.length; id++) {

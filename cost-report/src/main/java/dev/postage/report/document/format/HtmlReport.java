@@ -59,7 +59,7 @@ public final class HtmlReport {
                 "guidance",
                         page.guidance().isEmpty()
                                 ? ""
-                                : Html.text(page.guidance())
+                                : Html.text(String.join(" ", page.guidance()))
                                         .inBlock("p class=\"guidance\"")
                                         .markup(),
                 "counts", XmlEscaper.escaped(page.summary()),

@@ -81,7 +81,7 @@ public final class MarkdownReport {
     private static String heading(Page page) {
         return "### " + sign(page.verdict().tone()) + " "
                 + MarkdownWriter.inline(page.verdict().in(Tone.PLAIN)) + "\n\n"
-                + (page.guidance().isEmpty() ? "" : MarkdownEscaper.text(page.guidance()) + "<br>")
+                + (page.guidance().isEmpty() ? "" : MarkdownEscaper.text(String.join(" ", page.guidance())) + "<br>")
                 + "<sub>Postage, " + page.summary() + "</sub>\n";
     }
 

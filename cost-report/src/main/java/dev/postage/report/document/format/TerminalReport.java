@@ -170,15 +170,16 @@ public final class TerminalReport {
 
     /** Costs without limits have no verdict, and start with their table. */
     private static Content opening(Page page) {
-        Text verdict = page.verdict().then(".");
-        Text both = verdict.then(" " + page.guidance());
-        if (verdict.tone() == Tone.PLAIN) {
-            return new Content();
+        Content lines = new Content();
+        Text line = page.verdict().then(".");
+        for (String part : page.guidance()) {
+            boolean fits = PlainText.width(line.plain() + " " + part) <= LineBreaks.COLUMNS;
+            if (!fits) {
+                lines.add(new Block.Paragraph(line));
+            }
+            line = fits ? line.then(" " + part) : Text.of(part);
         }
-        return PlainText.width(both.plain()) <= LineBreaks.COLUMNS
-                        || page.guidance().isEmpty()
-                ? new Content().add(new Block.Paragraph(page.guidance().isEmpty() ? verdict : both))
-                : new Content().add(new Block.Paragraph(verdict)).paragraph(page.guidance());
+        return page.verdict().tone() == Tone.PLAIN ? new Content() : lines.add(new Block.Paragraph(line));
     }
 
     private static Content ending(Page page, List<String> hint) {

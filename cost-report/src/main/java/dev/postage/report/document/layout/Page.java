@@ -7,14 +7,19 @@ import java.util.List;
  * A whole report, ready to be written in any format.
  *
  * @param verdict one sentence without a full stop, in the tone of the whole report; plain if no limit was set
- * @param guidance how much was checked and what to do, in whole sentences; may be empty
+ * @param guidance how much was checked, and then what to do; either may be missing
  * @param summary how many scenarios got each verdict: {@code 3 scenarios: 2 pass, 1 fail}
  * @param exitCode of the command that measured
  * @param conditions the main conditions of the measurement, such as the Java version
  * @param sections sorted by prominence; empty ones are dropped
  */
 public record Page(
-        Text verdict, String guidance, String summary, int exitCode, List<String> conditions, List<Section> sections) {
+        Text verdict,
+        List<String> guidance,
+        String summary,
+        int exitCode,
+        List<String> conditions,
+        List<Section> sections) {
     public Page {
         sections = sections.stream()
                 .filter(section -> !section.content().isEmpty())

@@ -12,13 +12,13 @@ import dev.postage.report.document.layout.Section;
 import dev.postage.report.document.layout.Table;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
-import dev.postage.report.document.section.suite.SuiteWarnings;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.account.ExitPolicy;
@@ -111,8 +111,12 @@ final class AccountNotes {
                 .anyMatch(suite -> !suite.checked().notChecked().isEmpty());
     }
 
-    /** Why tests were not checked, such as {@code new or edited}. */
-    static String reasons(ReportDocument report) {
+    /** For example {@code no test could be checked (new or edited)}. */
+    static String noTestChecked(ReportDocument report) {
+        return "no test could be checked" + (hasUncheckedTests(report) ? " (" + reasons(report) + ")" : "");
+    }
+
+    private static String reasons(ReportDocument report) {
         return report.suites().stream()
                 .flatMap(suite -> suite.checked().notChecked().stream())
                 .map(row -> word(row.reason()))
@@ -135,7 +139,7 @@ final class AccountNotes {
         missingTests(report).forEach(name -> rows.row().add(Cell.code(name)).text("counts are missing"));
         List<String> initialisers = report.suites().stream()
                 .flatMap(suite -> suite.failedClasses().stream())
-                .filter(SuiteWarnings::isOneTimeWork)
+                .filter(UncountedRuns::isOneTimeWork)
                 .map(Coverage.Uncounted::className)
                 .toList();
         return new Content()

@@ -12,23 +12,29 @@ import dev.postage.report.document.text.GapWords;
 import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Words what follows a report's verdict: how much of the change was checked, and what the author should do. */
 record Guidance(ReportDocument report, PatchCoverage coverage, Text verdict) {
-    /** Empty if the report is not about a change in the code. */
-    String text() {
+    /** Up to two parts, each of whole sentences; none if the report is not about a change in the code. */
+    List<String> parts() {
         if (ShardResult.in(report).isPresent()) {
-            return "For the verdict on the whole change, give the JSON of all shards to 'postage merge'.";
+            return List.of("For the verdict on the whole change, give the JSON of all shards to 'postage merge'.");
         }
         boolean isChange =
                 ReportSections.comparesCommits(report) || !Finding.in(report).isEmpty();
-        return (checked(isChange) + " " + (isChange ? action() : report.exitCode() == 0 ? help() : "")).strip();
+        return Stream.of(checked(isChange), isChange ? action() : report.exitCode() == 0 ? help() : "")
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .toList();
     }
 
     private String checked(boolean isChange) {
         int all = coverage.rows().size();
         if (all == 0) {
-            return isChange && !report.suites().isEmpty() ? withoutMethods() : "";
+            return !isChange || !report.measured().isEmpty()
+                    ? ""
+                    : report.suites().isEmpty() ? "No test was compared." : withoutMethods();
         }
         String methods = PlainText.counted(all, "changed method");
         if (coverage.unchecked().isEmpty()) {

@@ -122,7 +122,7 @@ public final class ReportSections {
         Text verdict = new VerdictSentence(report, coverage).text();
         return new Page(
                 verdict,
-                new Guidance(report, coverage, verdict).text(),
+                new Guidance(report, coverage, verdict).parts(),
                 ReportSummary.verdictCounts(report),
                 report.exitCode(),
                 ReportSummary.conditions(report),

@@ -2,7 +2,6 @@ package dev.postage.report.document.section;
 
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.document.Account;
-import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.Finding;
 import dev.postage.report.document.Judgement;
 import dev.postage.report.document.Measured;
@@ -15,13 +14,10 @@ import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.section.suite.SuiteFailures;
 import dev.postage.report.document.text.CauseFormatter;
-import dev.postage.report.document.text.ChangedMethodWords;
-import dev.postage.report.document.text.GapWords;
 import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.document.text.Headline;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
-import dev.postage.report.document.text.UncheckedLimits;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.accept.Acceptance;
@@ -70,10 +66,8 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                         Text.of("No verdict yet: this is only " + shard.id()).in(Tone.STRONG));
         return ofShard.or(() -> warning.map(
                         clause -> Text.of("Passed, but ").then(clause).in(Tone.WARNING)))
-                .or(() -> accepted().or(this::movement).map(clause -> passed(clause)))
-                .or(() -> nothingCompared()
-                        .map(why -> Text.of("Nothing compared: " + why).in(Tone.STRONG)))
-                .orElseGet(() -> passed(Text.of(noGrowth())));
+                .or(() -> accepted().map(PlainPass::passed))
+                .orElseGet(new PlainPass(report, coverage)::verdict);
     }
 
     private Optional<Text> outsideRows(Predicate<LargeGrowth> chosen) {
@@ -92,20 +86,10 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                 .map(row -> Text.of("an edited test costs much more"));
     }
 
-    private static Text passed(Text clause) {
-        return Text.of("Passed: ").then(clause).in(Tone.GOOD);
-    }
-
     private boolean hasNoLimits() {
         return unchecked().isEmpty()
-                && results().distinct().toList().equals(List.of(Account.Result.NO_LIMITS))
+                && new Account(report).results().distinct().toList().equals(List.of(Account.Result.NO_LIMITS))
                 && report.upgrade().isEmpty();
-    }
-
-    private Stream<Account.Result> results() {
-        return Stream.concat(
-                report.scenarios().stream().map(Account::of),
-                report.suites().stream().flatMap(suite -> Account.of(suite).stream()));
     }
 
     private Optional<Text> ofFindings(Predicate<Finding> chosen, boolean failing) {
@@ -114,7 +98,7 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                 .findFirst();
     }
 
-    /** What the author has to repair. Between commits, a test that fails or varies at both is not their doing. */
+    /** What the author has to repair. Between commits, a row that is new, failing or varying is no fault of theirs. */
     private Optional<String> unchecked() {
         Account account = new Account(report);
         if (!account.uncheckedModules().isEmpty()) {
@@ -125,11 +109,11 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
         if (!account.missingTests().isEmpty()) {
             return Optional.of("some tests have no counts");
         }
-        boolean inSuites = report.upgrade().isEmpty()
-                && report.suites().stream()
-                        .anyMatch(suite -> Account.of(suite).contains(Account.Result.NOT_CHECKED)
-                                || suite.notCompared().isPresent());
-        return inSuites || UncheckedLimits.any(report) ? Optional.of("some costs were not checked") : Optional.empty();
+        boolean lacksBaseline = report.upgrade().isEmpty()
+                && (new Account(report).results().anyMatch(result -> result == Account.Result.NOT_CHECKED)
+                        || report.suites().stream()
+                                .anyMatch(suite -> suite.notCompared().isPresent()));
+        return lacksBaseline ? Optional.of("some costs were not checked") : Optional.empty();
     }
 
     private Optional<Text> accepted() {
@@ -142,87 +126,6 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                 .findFirst()
                 .map(first -> Text.of("a commit message accepts the higher cost of ")
                         .then(withOthers(Text.code(first), causes.size(), "other change")));
-    }
-
-    private List<ChangedMethod> compared() {
-        return coverage.rows().stream()
-                .filter(row -> row.cost()
-                        .filter(cost -> cost.ranTwice() && !cost.moved())
-                        .isPresent())
-                .flatMap(row -> row.method().stream())
-                .toList();
-    }
-
-    private Optional<Text> movement() {
-        List<ChangedMethod> compared = compared();
-        Optional<Text> gain = compared.stream()
-                .filter(method -> isCheaper(method.costs().get(0)))
-                .findFirst()
-                .map(method -> name(method).then(" is " + -method.costs().get(0).percent() + " % cheaper"));
-        Optional<Text> growth = growth(compared.stream()
-                        .filter(method -> method.costs().get(0).hasGrown()
-                                && !isCheaper(method.costs().get(0)))
-                        .toList())
-                .or(this::notice)
-                .map(clause -> clause.then(", but within the limits"));
-        return Stream.concat(gain.stream(), growth.stream())
-                .reduce((one, other) -> one.then("; ").then(other));
-    }
-
-    private static boolean isCheaper(ChangedMethod.Compared cost) {
-        return cost.percent() <= -PatchCoverage.NOTABLE_PERCENT && !cost.readsMoreRows();
-    }
-
-    private static Optional<Text> growth(List<ChangedMethod> grown) {
-        return grown.stream().findFirst().map(method -> {
-            String others = grown.size() == 1 ? "" : ", and " + PlainText.counted(grown.size() - 1, "other") + " grew";
-            return name(method).then(" costs " + new ChangedMethodWords(method).growth() + others);
-        });
-    }
-
-    private Optional<Text> notice() {
-        boolean grown = results().anyMatch(result -> result == Account.Result.NOTICE);
-        return grown ? Optional.of(Text.of("some costs have grown")) : Optional.empty();
-    }
-
-    private static Text name(ChangedMethod method) {
-        return Text.code(new ChangedMethodWords(method).withoutPlace());
-    }
-
-    /** Changed libraries and scenarios are compared even if no changed method is. */
-    private Optional<String> nothingCompared() {
-        boolean onlyMethods = report.measured().isEmpty()
-                && report.upgrade().filter(upgrade -> upgrade.jars().isEmpty()).isPresent();
-        if (!onlyMethods || coverage.checked() > 0 || !compared().isEmpty()) {
-            return Optional.empty();
-        }
-        if (coverage.rows().isEmpty()) {
-            return results().anyMatch(result -> result == Account.Result.PASS)
-                    ? Optional.empty()
-                    : Optional.of("no method has changed, and " + noTest());
-        }
-        String reasons = GapWords.reasons(coverage);
-        return Optional.of(
-                reasons.contains("changed method")
-                        ? reasons
-                        : "no test could check the "
-                                + GapWords.methods(coverage.rows().size(), "changed"));
-    }
-
-    private String noGrowth() {
-        boolean hasCosts = coverage.rows().stream()
-                .filter(row -> row.gap().isEmpty())
-                .allMatch(row -> row.cost()
-                        .filter(cost -> cost.ranTwice() && !cost.moved())
-                        .isPresent());
-        if (coverage.checked() == 0 || !hasCosts) {
-            return "all limits are met";
-        }
-        String methods =
-                GapWords.methods(coverage.checked(), coverage.unchecked().isEmpty() ? "changed" : "checked");
-        return coverage.checked() == 1
-                ? "the " + methods + " costs no more than before"
-                : (coverage.checked() == 2 ? "neither" : "none") + " of the " + methods + " costs more";
     }
 
     private Text failure() {
@@ -253,7 +156,8 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
 
     private Optional<Text> cause(List<TestSuite.Cause> causes) {
         return causes.stream().findFirst().map(first -> {
-            long rows = results()
+            long rows = new Account(report)
+                    .results()
                     .filter(result -> result == Account.Result.OVER_LIMIT)
                     .count();
             String subject = new CauseFormatter(report.suites()).rows(first);
@@ -274,7 +178,7 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
     private String obstacle() {
         Account account = new Account(report);
         if (account.checkedNothing() && AccountNotes.hasUncheckedTests(report)) {
-            return noTest();
+            return AccountNotes.noTestChecked(report);
         }
         if (Finding.in(report).stream().anyMatch(Finding::lacksCheck)) {
             return "a hot method was not checked";
@@ -286,11 +190,6 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                         required && !coverage.unchecked().isEmpty()
                                 ? "every changed method must be checked"
                                 : "some costs could not be checked");
-    }
-
-    private String noTest() {
-        return "no test could be checked"
-                + (AccountNotes.hasUncheckedTests(report) ? " (" + AccountNotes.reasons(report) + ")" : "");
     }
 
     /** The first error, up to its details. */

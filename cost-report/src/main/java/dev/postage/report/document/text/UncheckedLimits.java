@@ -21,11 +21,6 @@ public final class UncheckedLimits {
         return Account.of(measured) == Account.Result.NOT_CHECKED;
     }
 
-    /** Whether any scenario passed without a single limit being checked. */
-    public static boolean any(ReportDocument report) {
-        return report.measured().stream().anyMatch(UncheckedLimits::nothingChecked);
-    }
-
     /** A line for each scenario that passed with unchecked limits. */
     public static List<String> notes(ReportDocument report) {
         return report.measured().stream()

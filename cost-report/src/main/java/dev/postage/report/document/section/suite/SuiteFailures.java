@@ -4,7 +4,6 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.code.classes.LogArguments;
-import dev.postage.report.cost.waste.WasteRule;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
@@ -24,7 +23,6 @@ import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.Headline;
 import dev.postage.report.document.text.MetricWords;
-import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.verdict.ExitCode;
@@ -47,7 +45,6 @@ import java.util.stream.Stream;
 /** The tests of all suites that broke a limit, each under the change in the code that explains it. */
 public final class SuiteFailures {
     private static final int MAX_ALTERNATIVES = 3;
-    private static final MetricId EXCEPTIONS = MetricId.parse("exceptions").orElseThrow();
 
     private final Map<ChangedCode, Cause> causes = new LinkedHashMap<>();
 
@@ -69,7 +66,7 @@ public final class SuiteFailures {
         }
         Content content = failures.tables(report).add(statements);
         List<TestSuite.Check> checks = failures.checks();
-        newExceptions(report, checks).ifPresent(content::paragraph);
+        NewExceptions.in(report, checks).ifPresent(content::paragraph);
         String size = size(checks);
         Content remainder = GrowthSections.ofSuites(report, true);
         if (!remainder.isEmpty()) {
@@ -85,38 +82,6 @@ public final class SuiteFailures {
                         Tone.BAD,
                         Prominence.PROBLEM)
                 .withRemark(size.isEmpty() ? sizeOfRemainder(report) : size);
-    }
-
-    /** A library or an unchanged caller may be what catches them. Advice on a changed line says more. */
-    private static Optional<String> newExceptions(ReportDocument report, List<TestSuite.Check> broken) {
-        boolean advised = ChangedMethod.in(report).stream()
-                .flatMap(method -> method.advice().stream())
-                .anyMatch(advice -> advice.rule().equals(WasteRule.ROUTINE_EXCEPTION.id()));
-        return report.suites().stream()
-                .flatMap(suite -> suite.tests().stream())
-                .filter(test -> !advised
-                        && broken.stream().anyMatch(check -> check.name().equals(test.name())))
-                .flatMap(test -> newExceptions(test).stream())
-                .findFirst();
-    }
-
-    /** Wrapping the exceptions that a test expects only doubles them. */
-    private static Optional<String> newExceptions(TestSuite.Test test) {
-        long now = Numbers.value(test.later().orElse(test.first()).mean(EXCEPTIONS))
-                        .longValue()
-                - exceptions(test, test.oneTime()).orElse(0L);
-        return exceptions(test, test.baseline())
-                .map(all -> all - exceptions(test, test.baselineOneTime()).orElse(0L))
-                .filter(before -> now > 2 * before + 2)
-                .map(before -> ShortNames.withoutPackage(test.name()) + " now causes " + Numbers.whole(now)
-                        + " exceptions instead of " + Numbers.whole(before)
-                        + ". If they are only caught, test the input before the call.");
-    }
-
-    private static Optional<Long> exceptions(TestSuite.Test test, Optional<TestSuite.Recorded> cost) {
-        return cost.flatMap(both -> test.later().isPresent() ? both.later() : both.first())
-                .filter(amounts -> amounts.has(EXCEPTIONS))
-                .map(amounts -> Numbers.value(amounts.of(EXCEPTIONS)).longValue());
     }
 
     /** The causes that fail the suites, in the order of this section. */

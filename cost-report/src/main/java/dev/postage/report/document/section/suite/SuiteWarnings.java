@@ -10,7 +10,6 @@ import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.PlatformNotes;
 import dev.postage.report.document.text.UncountedMetrics;
-import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitCheck;
@@ -244,18 +243,14 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 "class",
                 "The numbers are lower bounds, because some code could not be counted: %s.",
                 suite.failedClasses().stream()
-                        .filter(failed -> !isOneTimeWork(failed) || suite.outcome() == ExitCode.NOT_COMPARABLE)
+                        .filter(failed ->
+                                !UncountedRuns.isOneTimeWork(failed) || suite.outcome() == ExitCode.NOT_COMPARABLE)
                         .map(failed -> failed.className() + ", " + failed.reason())
                         .toList());
         suite.metricProblems()
                 .forEach((metric, problem) -> notes.add("Some JVMs could not count " + metric + ": " + problem));
         notes.addAll(UncountedMetrics.notes(suite.uncountedMetrics(), suite.unmeasuredLimits()));
         return notes;
-    }
-
-    /** Whether uncounted code is a static initialiser, which no test is charged for anyway. */
-    public static boolean isOneTimeWork(Coverage.Uncounted code) {
-        return code.className().contains("#<clinit>") && UncountedRuns.isTraced(code);
     }
 
     private List<String> baselineWarnings(TestSuite.Comparison baseline) {
