@@ -6,7 +6,6 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.cost.code.classes.LogArguments;
 import dev.postage.report.cost.code.classes.MethodCode;
-import dev.postage.report.cost.lines.Actions;
 import dev.postage.report.cost.lines.LineCollector;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.methods.MethodCost;
@@ -31,6 +30,8 @@ import java.util.stream.Stream;
  * own instructions are one entry. One-time work is kept apart.
  */
 public final class TestedLines {
+    /** Only the frames of swallowed exceptions are counted. One that is thrown in a test has at least this many. */
+    private static final int MIN_FRAMES = 20;
 
     /** A line leads in a test if it has one part in this many of the instructions, and {@link #MIN_LEADING_COST}. */
     private static final int LEADING_SHARE = 5;
@@ -131,7 +132,8 @@ public final class TestedLines {
             long apart = raw.events().getOrDefault(InclusiveCost.IN_FIRST_USES, 0L) + (once ? raw.instructions() : 0);
             if (mainClasses.contains(raw.method().className()) && entry.site.isPresent() && apart > 0) {
                 long calls = once ? raw.entries() : raw.events().getOrDefault(InclusiveCost.FIRST_USES, 0L);
-                leaveOut(placeOf(entry, raw.method()), Actions.describeCall(entry.site.get()), calls, apart);
+                Place place = placeOf(entry, raw.method());
+                leaveOut(place, describe(place, entry), calls, apart);
             }
             if (mainClasses.contains(raw.method().className()) && !once) {
                 entry.cost = entry.cost.plus(MethodCost.countsOf(raw));
@@ -234,6 +236,18 @@ public final class TestedLines {
                 .toList();
     }
 
+    private String describe(Place place, Entry call) {
+        return LogArguments.describeCall(
+                call.site.orElseThrow(), () -> logArguments.codeOf(place.className, place.method));
+    }
+
+    /** Whether stack traces are filled below most calls, though none throws. A constructor may be an exception's. */
+    private static boolean swallows(Entry call) {
+        return call.cost.extra("exceptions.frames") >= MIN_FRAMES * Math.max(10, call.cost.extra(MethodCost.ENTRIES))
+                && call.cost.extra(InclusiveCost.THROWN) == 0
+                && !call.site.orElseThrow().callee().matches(".*(#<init>|Exception.*|Error.*|Trace)");
+    }
+
     private Line line(Place place, Sum sum, Map<MethodKey, MethodCost> methods) {
         long inCalls =
                 sum.calls.stream().mapToLong(call -> call.cost.instructions()).sum();
@@ -241,8 +255,8 @@ public final class TestedLines {
                 .filter(call -> call.cost.instructions() >= sum.instructions - inCalls)
                 .max(Comparator.comparingLong((Entry call) -> call.cost.instructions())
                         .thenComparing(call -> call.site.orElseThrow().callee()));
-        String description = top.flatMap(call -> call.site)
-                .map(site -> LogArguments.describeCall(site, () -> logArguments.codeOf(place.className, place.method)))
+        String description = top.map(
+                        call -> describe(place, call) + (swallows(call) ? ", which swallows exceptions" : ""))
                 .orElse("");
         // one printed text takes several appends
         Optional<Entry> counted = description.startsWith(LogArguments.PRINTS)

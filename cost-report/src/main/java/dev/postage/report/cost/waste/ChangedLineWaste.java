@@ -24,6 +24,9 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
     /** The name in JSON of the finding that {@link #mocksInLoops} makes. */
     public static final String MOCK_IN_LOOP = "mock-in-loop";
 
+    /** The instructions of a call that fails, such as that of {@code Long.parseLong} for a word. */
+    private static final int EXCEPTION_COST = 1_000;
+
     private static final Pattern LOOK_UP =
             Pattern.compile("Class\\w*#(forName|getClass)|.*#(loadClass|findClass|getBundle|loadLibrary)");
     private static final MethodKey PATTERN = new MethodKey("java.util.regex.Pattern", "<init>", "");
@@ -131,8 +134,15 @@ public record ChangedLineWaste(EditedMethod method, MethodCost cost, Counts grow
                         WasteMatchers.howToAvoid(call),
                         call.inclusive().extra(InclusiveCost.THROWN)
                                 - cost.total().extra(InclusiveCost.THROWN),
-                        call.inclusive()))
+                        withExceptions(call.inclusive())))
                 .filter(each -> each.times() >= WasteMatchers.MIN_REPEATS || 10 * each.times() >= 9 * cost.calls());
+    }
+
+    /** The cost of a call of the project's own code leaves out its callee, and so the exceptions that it creates. */
+    private Counts withExceptions(Counts call) {
+        long thrown = call.extra(InclusiveCost.THROWN);
+        long estimate = Math.min(EXCEPTION_COST * thrown, cost.total().instructions());
+        return call.instructions() < WasteRule.MIN_COST * thrown ? new Counts(estimate, 0, 0) : call;
     }
 
     /** The agent counts the search as class loading, so its cost is unknown. */

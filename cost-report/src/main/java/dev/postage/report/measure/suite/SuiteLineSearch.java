@@ -1,5 +1,6 @@
 package dev.postage.report.measure.suite;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.cost.code.changes.BuiltCode;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.MainCode;
@@ -135,10 +136,13 @@ public record SuiteLineSearch(
                 .filter(waste -> noAdvice.stream().noneMatch(waste::isAt));
     }
 
-    /** Adds what the method costs with its callees, as a comparison would show it. */
-    private static Waste within(MethodCost method, Waste waste) {
+    /** Adds what the method costs with its callees. The saving leaves out first uses, so that cost does too. */
+    static Waste within(MethodCost method, Waste waste) {
         Counts saving = waste.line().counts().retaining(MethodCost.OPERATIONS);
-        long whole = saving.instructions() > 0 ? method.total().instructions() : 0;
+        long once = method.sites().values().stream()
+                .mapToLong(call -> call.extra(InclusiveCost.IN_FIRST_USES))
+                .sum();
+        long whole = saving.instructions() > 0 ? Math.max(0, method.total().instructions() - once) : 0;
         return waste.with(saving.plus(MethodCost.event(MethodCost.IN_METHOD, whole)));
     }
 

@@ -100,6 +100,8 @@ final class TestedLinesTest {
     System.out.printf("%d", id);                                    | java.io.PrintStream#printf     | prints to System.out
     String text = "id " + id; System.out.println(text); log.info(text); | concat                     | concatenates strings
     ((java.io.PrintStream) own).println("id " + id);                | concat                         | concatenates strings
+    new Exception().printStackTrace();   | java.lang.Exception#printStackTrace | prints to System.err with printStackTrace
+    new Exception().printStackTrace((java.io.PrintWriter) own); | java.lang.Exception#printStackTrace | calls Exception.printStackTrace
     System.out.println(map.get(id));                                | java.util.Map#get              | calls Map.get
     """)
     void saysThatALinePrints(String body, String callee, String description) throws IOException {
@@ -108,6 +110,34 @@ final class TestedLinesTest {
         assertThat(count(body, 1).lines())
                 .map(line -> line.cost().description())
                 .containsExactly(description);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Reader#nextInt, 12, 400, 0, true",
+        "Reader#nextInt, 12, 400, 12, false",
+        "Reader#nextInt, 100, 400, 0, false",
+        "Reader#nextInt, 1, 70, 0, false",
+        "Refusal#<init>, 12, 400, 0, false"
+    })
+    void saysThatALibraryKeepsSwallowingExceptions(String callee, long calls, long frames, long thrown, boolean said)
+            throws IOException {
+        Map<String, Long> events = Map.of("exceptions.frames", frames, InclusiveCost.THROWN, thrown);
+        test(new InclusiveCost(site("run", callee), calls, 500, 0, events));
+
+        assertThat(count("", 1).lines())
+                .map(line -> line.cost().description().endsWith(", which swallows exceptions"))
+                .containsExactly(said);
+    }
+
+    @Test
+    void namesTheStreamOfALineThatIsLeftOut() throws IOException {
+        Map<String, Long> first = Map.of(InclusiveCost.FIRST_USES, 1L, InclusiveCost.IN_FIRST_USES, 7000L);
+        test(new InclusiveCost(site("run", "java.io.PrintStream#printf"), 1, 0, 0, first));
+
+        assertThat(count("System.err.printf(\"%d\", id);", 1).oneTimeLines())
+                .map(LineCost::description)
+                .containsExactly("prints to System.err");
     }
 
     @Test

@@ -84,6 +84,17 @@ final class ChangedLineWasteTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"12, 4000", "9000, 9000"})
+    void estimatesTheExceptionsThatACallOfOwnCodeIsNotChargedFor(long charged, long saving) {
+        Counts thrown = MethodCost.event(InclusiveCost.THROWN, 4).plus(MethodCost.event("exceptions.frames", 200));
+        call(7, "Shop#number", 10, thrown.plus(new Counts(charged, 0, 0)));
+
+        assertThat(waste().find())
+                .map(each -> each.line().counts().instructions())
+                .containsExactly(saving);
+    }
+
+    @ParameterizedTest
     @CsvSource({"9, true", "8, false"})
     void advisesToRememberAClassThatIsNearlyAlwaysMissing(long failures, boolean reported) {
         call(

@@ -21,7 +21,8 @@ public final class LogArguments {
     /** Begins the description of a line that prints. */
     public static final String PRINTS = "prints to System.";
 
-    private static final String TEXT = "concat|java.*(StringBuilder#.*|String#(valueOf|format.*)|PrintStream#.*)";
+    private static final String TEXT =
+            "concat|java.*(StringBuilder#.*|String#(valueOf|format.*)|PrintStream#.*)|.*#printStackTrace";
     private static final String COMMAND = "(add|put|set|remove|poll|take|pop|next|read|save|store|insert|update|delete"
             + "|execute|run|send|publish|submit|process|handle|increment|reserve|register|flush|commit|drain"
             + "|getAnd|getLog(ger)?)([A-Z].*)?";
@@ -60,6 +61,11 @@ public final class LogArguments {
     /** The fields of {@code System} to whose streams a call prints, or for which alone it computes a text. */
     private static Stream<String> streamsOf(SourceSite call, MethodNode method) {
         ValueFlow flow = new ValueFlow(method);
+        if (call.callee().endsWith("#printStackTrace")) {
+            return flow.where(each -> each instanceof MethodInsnNode it && it.desc.equals("()V")).stream()
+                    .filter(each -> ValueFlow.siteOf(each).equals(new SourceSite("", call.line(), "", call.callee())))
+                    .map(any -> "err with printStackTrace");
+        }
         return flow.where(each -> each instanceof MethodInsnNode it && it.owner.equals("java/io/PrintStream")).stream()
                 .filter(print -> Stream.concat(Stream.of(print), onlyFor(List.of(print), flow).stream())
                         .map(ValueFlow::siteOf)
