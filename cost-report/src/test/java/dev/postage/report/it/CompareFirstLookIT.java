@@ -119,6 +119,12 @@ final class CompareFirstLookIT {
 
         assertThat(shop.postage("compare", "HEAD").ends(3).out().replaceAll("\\s+", " "))
                 .contains("PacketsTest.sizes now causes 20 exceptions instead of 0", "That line prints to System.err");
+
+        String once = "System.out.println(\"size \" + size);";
+        shop.write("src/main/java/Packets.java", packets.formatted("text.isEmpty() ? 0 : ", once));
+
+        assertThat(shop.postage("compare", "HEAD").ends(0).out().replaceAll("\\s+", " "))
+                .contains("That line prints to System.out");
     }
 
     @Test

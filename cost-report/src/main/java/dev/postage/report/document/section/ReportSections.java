@@ -131,7 +131,7 @@ public final class ReportSections {
 
     /** A failure needs the whole screen, so it folds the notices away. */
     private static List<Section> notices(ReportDocument report, Verbosity verbosity) {
-        SuiteNotices notices = new SuiteNotices(report.suites());
+        SuiteNotices notices = new SuiteNotices(report);
         boolean passed = failures(report) == 0;
         boolean upgrade = report.upgrade().isPresent();
         Section details = notices.details(

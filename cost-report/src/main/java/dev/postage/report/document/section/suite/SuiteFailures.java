@@ -212,7 +212,7 @@ public final class SuiteFailures {
                         .labelled(causes.isEmpty() ? "" : "Other broken limits:", SuiteTables.checks(unexplained));
     }
 
-    private static String printing(ReportDocument report, ChangedCode cause) {
+    static String printing(ReportDocument report, ChangedCode cause) {
         return ChangedMethod.in(report).stream()
                 .filter(method -> method.cause().equals(cause.family()))
                 .flatMap(method -> method.lines().stream())

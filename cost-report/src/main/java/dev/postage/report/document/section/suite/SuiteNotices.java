@@ -1,6 +1,7 @@
 package dev.postage.report.document.section.suite;
 
 import dev.postage.report.cost.code.changes.JarFamily;
+import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.TestSuite.Cause;
 import dev.postage.report.document.layout.Block;
@@ -23,13 +24,15 @@ import java.util.stream.Collectors;
 /** The changes that made tests more expensive without failing them, in all suites of a report. */
 public final class SuiteNotices {
 
+    private final ReportDocument report;
     private final List<TestSuite> suites;
     private final CauseFormatter formatter;
     private final Map<String, Cause> notices = new LinkedHashMap<>();
     private final Map<String, List<SuiteTables.CheckRow>> rows = new HashMap<>();
 
-    public SuiteNotices(List<TestSuite> suites) {
-        this.suites = suites;
+    public SuiteNotices(ReportDocument report) {
+        this.report = report;
+        this.suites = report.suites();
         this.formatter = new CauseFormatter(suites);
         suites.stream().filter(suite -> !suite.notices().isEmpty()).forEach(this::add);
     }
@@ -62,7 +65,8 @@ public final class SuiteNotices {
                 .items(
                         "change",
                         news.stream()
-                                .map(notice -> headline(notice).then(largest(notice)))
+                                .map(notice -> headline(notice)
+                                        .then(largest(notice) + SuiteFailures.printing(report, notice.code())))
                                 .toList());
 
         if (!notices.isEmpty() && !upgrade) {
@@ -79,7 +83,8 @@ public final class SuiteNotices {
                         ranked(),
                         notice -> new Content()
                                 .gap()
-                                .add(new Block.Paragraph(headline(notice).then(":")))
+                                .add(new Block.Paragraph(
+                                        headline(notice).then(SuiteFailures.printing(report, notice.code()) + ":")))
                                 .indented(new Content()
                                         .firstRows(
                                                 SuiteTables.checks(
