@@ -97,7 +97,7 @@ public final class RepeatedWork {
             case FILE -> call.times() > 2 && !inMain;
             case CONSTANT, SAME_TEXT ->
                 !inMain && call.times() >= 2 && 2 * call.times() >= call.chances() && each >= MIN_COST_IF_DOUBTFUL;
-            case TEXT, SAMPLE -> false;
+            case SAMPLE -> false;
         };
     }
 
@@ -211,7 +211,7 @@ public final class RepeatedWork {
         String problem = action
                 + switch (call.kind()) {
                     case FILE -> ", which opens the same file each time";
-                    case CONSTANT, TEXT, SAMPLE -> ", whose input and result never varied";
+                    case CONSTANT, SAMPLE -> ", whose input and result never varied";
                     case SAME_TEXT -> " with a text that it has parsed before, " + often;
                     case QUERY -> ", which repeats a query of " + first + " with the same parameters, " + often;
                     case REPEAT -> " again, with the same input and result as " + first + ", " + often;
@@ -236,7 +236,7 @@ public final class RepeatedWork {
                         ? "Compute it once, and pass the result on."
                         : "If the inputs always match, not just in this run, make only the first call." + sharing;
             case SAME_TEXT -> "If a few texts recur in production too, parse each only once." + sharing;
-            case CONSTANT, TEXT, SAMPLE -> "If that holds in production too, make the call only once." + sharing;
+            case CONSTANT, SAMPLE -> "If that holds in production too, make the call only once." + sharing;
         };
     }
 
