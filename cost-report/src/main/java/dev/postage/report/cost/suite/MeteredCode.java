@@ -49,6 +49,13 @@ final class MeteredCode {
             rows.merge(row, raw.instructions(), Long::sum);
             runs += raw.entries();
         }
+
+        /** Whether most of its calls fill a stack trace of 20 frames or more, though none throws or asks for one. */
+        boolean swallows() {
+            return cost.extra("exceptions.frames") >= 20 * Math.max(10, cost.extra(MethodCost.ENTRIES))
+                    && cost.extra(InclusiveCost.THROWN) == 0
+                    && !site.orElseThrow().callee().matches(".*(#<init>|Exception.*|Error.*|Trace)");
+        }
     }
 
     MeteredCode(SuiteCost suite) {

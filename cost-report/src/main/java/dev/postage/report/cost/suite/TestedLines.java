@@ -30,8 +30,6 @@ import java.util.stream.Stream;
  * own instructions are one entry. One-time work is kept apart.
  */
 public final class TestedLines {
-    /** Only the frames of swallowed exceptions are counted. One that is thrown in a test has at least this many. */
-    private static final int MIN_FRAMES = 20;
 
     /** A line leads in a test if it has one part in this many of the instructions, and {@link #MIN_LEADING_COST}. */
     private static final int LEADING_SHARE = 5;
@@ -241,13 +239,6 @@ public final class TestedLines {
                 call.site.orElseThrow(), () -> logArguments.codeOf(place.className, place.method));
     }
 
-    /** Whether stack traces are filled below most calls, though none throws. A constructor may be an exception's. */
-    private static boolean swallows(Entry call) {
-        return call.cost.extra("exceptions.frames") >= MIN_FRAMES * Math.max(10, call.cost.extra(MethodCost.ENTRIES))
-                && call.cost.extra(InclusiveCost.THROWN) == 0
-                && !call.site.orElseThrow().callee().matches(".*(#<init>|Exception.*|Error.*|Trace)");
-    }
-
     private Line line(Place place, Sum sum, Map<MethodKey, MethodCost> methods) {
         long inCalls =
                 sum.calls.stream().mapToLong(call -> call.cost.instructions()).sum();
@@ -256,7 +247,7 @@ public final class TestedLines {
                 .max(Comparator.comparingLong((Entry call) -> call.cost.instructions())
                         .thenComparing(call -> call.site.orElseThrow().callee()));
         String description = top.map(
-                        call -> describe(place, call) + (swallows(call) ? ", which swallows exceptions" : ""))
+                        call -> describe(place, call) + (call.swallows() ? ", which swallows exceptions" : ""))
                 .orElse("");
         // one printed text takes several appends
         Optional<Entry> counted = description.startsWith(LogArguments.PRINTS)

@@ -100,8 +100,8 @@ final class TestedLinesTest {
     System.out.printf("%d", id);                                    | java.io.PrintStream#printf     | prints to System.out
     String text = "id " + id; System.out.println(text); log.info(text); | concat                     | concatenates strings
     ((java.io.PrintStream) own).println("id " + id);                | concat                         | concatenates strings
-    new Exception().printStackTrace();   | java.lang.Exception#printStackTrace | prints to System.err with printStackTrace
-    new Exception().printStackTrace((java.io.PrintWriter) own); | java.lang.Exception#printStackTrace | calls Exception.printStackTrace
+    new Error().printStackTrace(); | java.lang.Error#printStackTrace | prints to System.err with printStackTrace
+    new Error().printStackTrace(System.out); | java.lang.Error#printStackTrace | calls Error.printStackTrace
     System.out.println(map.get(id));                                | java.util.Map#get              | calls Map.get
     """)
     void saysThatALinePrints(String body, String callee, String description) throws IOException {
