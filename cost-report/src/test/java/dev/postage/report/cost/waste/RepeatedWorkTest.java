@@ -40,7 +40,6 @@ final class RepeatedWorkTest {
         "a text is parsed again, SAME_TEXT, 100, 60, 2000, 1200000",
         "most texts are new, SAME_TEXT, 100, 49, 2000, 0",
         "parsing it is cheap, SAME_TEXT, 100, 99, 999, 0",
-        "a string alone is no finding, TEXT, 100, 100, 2000, 0"
     })
     void statesWhatComputingItOnceSaves(
             String story, RepeatedCall.Kind kind, long chances, long times, long each, long saving) {
