@@ -93,7 +93,11 @@ record Guidance(ReportDocument report, PatchCoverage coverage, Text verdict) {
                 .anyMatch(method -> !method.advice().isEmpty())) {
             return "You can merge; the advice below is optional. " + help();
         }
-        return help().isEmpty() ? "Nothing to do." : "You can merge. " + help();
+        if (!Notes.warnings(report).isEmpty()) {
+            return "You can merge, but see the notes below. " + help();
+        }
+        boolean brief = ReportSections.isHarmless(report) && report.measured().isEmpty();
+        return brief && help().isEmpty() ? "Nothing to do." : "You can merge. " + help();
     }
 
     /** A new method has no earlier cost, whatever the author does. */

@@ -131,6 +131,9 @@ final class VerdictTableTest {
         assertThat(verdictOf(report)).as("%s%n%s", story, screen).isEqualTo(script.get("verdict"));
         assertThat(rulesOf(report)).as(story).isEqualTo(script.getOrDefault("rule", ""));
         assertThat(screen).as(story).matches("(?s)(" + OPENINGS.get(report.outcome()) + ").*");
+        if (screen.contains("Nothing to do.")) {
+            assertThat(screen.lines()).as("%s%n%s", story, screen).hasSizeLessThanOrEqualTo(6);
+        }
         if (script.containsKey("opens")) {
             assertOpening(script.get("opens").split(" \\| ", 2), report, screen);
         }
@@ -156,9 +159,6 @@ final class VerdictTableTest {
                 .startsWith("### " + SIGNS.get(signAndText[0]) + " " + verdict + "\n");
         assertThat(HtmlReport.render(report, List.of()).replaceAll("</?(code|span|wbr)[^>]*>", ""))
                 .contains("<h1>" + verdict + "</h1>");
-        if (signAndText[1].endsWith("Nothing to do.")) {
-            assertThat(screen.lines()).hasSizeLessThanOrEqualTo(6);
-        }
     }
 
     private static String rulesOf(ReportDocument report) {
