@@ -147,7 +147,8 @@ record Reusable(Pattern callee, String problem, String remedy, Optional<Pattern>
         boolean constant = !calls.isEmpty() && calls.stream().allMatch(CallInCode::buildsFromConstants);
         return switch (remedy) {
             case KEEP_PATTERN -> constant ? "The expression is a constant, so keep a Pattern." : remedy;
-            case KEEP_FORMATTER -> constant ? "Its pattern is a constant, so keep what ofPattern returns." : remedy;
+            case KEEP_FORMATTER ->
+                constant ? "Its pattern is a constant, so keep one, unless the locale changes." : remedy;
             default -> remedy;
         };
     }
