@@ -69,7 +69,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
         thrown = 1;
         build(MAIN, TESTS);
 
-        assertThat(check(4)).contains("because every test is failing", "2 cannot tell (not checked)");
+        assertThat(check(4)).contains("no test could be checked (failing)", "2 cannot tell (not checked)");
         read(4, counts(), "--limit", "*:objects<=1");
         read(0, counts());
 

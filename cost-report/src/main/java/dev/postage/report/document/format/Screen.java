@@ -80,14 +80,12 @@ record Screen(int rows, int parts, Detail detail) {
         return fit(lines, screens, body, ending);
     }
 
-    /** Renders the answer to a harmless change in six lines, or with its caveats in ten; empty if they need more. */
-    static Optional<String> fitHarmless(Function<Screen, String> report) {
-        List<String> texts = IntStream.iterate(USUAL_ROWS, rows -> rows >= FEWEST_METHODS, rows -> rows - 1)
+    /** Renders the answer to a harmless change in a few lines, and fewest without a caveat; empty if it needs more. */
+    static Optional<String> fitHarmless(boolean plain, Function<Screen, String> report) {
+        return IntStream.iterate(USUAL_ROWS, rows -> rows >= (plain ? 1 : FEWEST_METHODS), rows -> rows - 1)
                 .mapToObj(rows -> report.apply(new Screen(rows, MOST_LINES, Detail.ALL)))
                 .flatMap(text -> Stream.of(text, text.replace("\n\n", "\n")))
-                .toList();
-        return Stream.of(LINES_OF_PLAIN_PASS, LINES_OF_HARMLESS_CHANGE)
-                .flatMap(most -> texts.stream().filter(text -> text.lines().count() <= most))
+                .filter(text -> text.lines().count() <= (plain ? LINES_OF_PLAIN_PASS : LINES_OF_HARMLESS_CHANGE))
                 .findFirst();
     }
 
@@ -113,7 +111,8 @@ record Screen(int rows, int parts, Detail detail) {
                 return text.isEmpty() ? end.stripLeading() : text + "\n" + end;
             }
         }
-        return firstLines(text, room - 1) + "\n" + end;
+        String dense = text.replace("\n\n", "\n");
+        return (dense.lines().count() <= room ? dense : firstLines(dense, room - 1)) + "\n" + end;
     }
 
     private static List<Screen> lessDetail(int mostRows) {
@@ -203,7 +202,7 @@ record Screen(int rows, int parts, Detail detail) {
         int limits = detail.compareTo(Detail.FEW_LIMITS) >= 0 ? FEWEST_LIMITS : rows > 1 ? USUAL_LIMITS : USUAL_ROWS;
         int most = noun.equals(Content.BROKEN_LIMIT) ? Math.max(rows, limits) : rows;
         if (noun.equals(Content.CHANGED_METHOD) && !equals(UNLIMITED)) {
-            most = Math.max(FEWEST_METHODS, Math.min(rows, USUAL_ROWS));
+            most = Math.max(detail == Detail.ALL ? 1 : FEWEST_METHODS, Math.min(rows, USUAL_ROWS));
         }
         return entries - 1 <= most || noun.equals(Content.SOURCE_LINE) ? entries : most;
     }

@@ -120,7 +120,7 @@ public final class TerminalReport {
             return whole.apply(Screen.UNLIMITED, decisions);
         }
         if (ReportSections.isHarmless(report)) {
-            Optional<String> brief = Screen.fitHarmless(screen -> {
+            Optional<String> brief = Screen.fitHarmless(page.guidance().contains(Page.NOTHING_TO_DO), screen -> {
                 TerminalWriter writer = new TerminalWriter(coloured, screen)
                         .hinting(hint)
                         .write(opening)

@@ -20,6 +20,9 @@ public record Page(
         int exitCode,
         List<String> conditions,
         List<Section> sections) {
+    /** Ends the guidance of a pass that has no caveat. */
+    public static final String NOTHING_TO_DO = "You can merge, with nothing to do.";
+
     public Page {
         sections = sections.stream()
                 .filter(section -> !section.content().isEmpty())

@@ -6,6 +6,7 @@ import dev.postage.report.document.Finding;
 import dev.postage.report.document.PatchCoverage;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ShardResult;
+import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.text.GapWords;
@@ -50,28 +51,30 @@ record Guidance(ReportDocument report, PatchCoverage coverage, Text verdict) {
         if (verdict.plain().endsWith(reasons)) {
             return "";
         }
-        return (coverage.checked() == 0 && reasons.contains("changed method")
-                        ? "Not checked"
-                        : "Checked " + Numbers.whole(coverage.checked()) + " of " + methods)
-                + ": " + reasons + ".";
+        return (coverage.checked() == 0
+                        ? "Not checked: "
+                        : "Checked " + Numbers.whole(coverage.checked()) + " of " + methods + "; ")
+                + reasons + ".";
     }
 
     private String withoutMethods() {
-        long compared = report.suites().stream()
-                .flatMap(suite -> Account.of(suite).stream())
-                .filter(Account.Result::isCompared)
-                .count();
+        List<Account.Result> tests = new Account(report).results().toList();
+        long compared = tests.stream().filter(Account.Result::isCompared).count();
         int jars = report.upgrade().orElseThrow().jars().size();
         return verdict.tone() == Tone.STRONG
                 ? ""
-                : "No method is new or changed. Compared " + PlainText.counted(compared, "test")
+                : "The change has no method that needs a check, so it was checked by the cost of "
+                        + (compared == tests.size() ? compared == 1 ? "" : "all " : Numbers.whole(compared) + " of ")
+                        + PlainText.counted(tests.size(), "test")
                         + (jars == 0 ? "." : ", with " + PlainText.counted(jars, "changed jar") + ".");
     }
 
     private String action() {
         return switch (report.outcome()) {
             case WITHIN_LIMITS, IMPROVED ->
-                verdict.tone() == Tone.WARNING ? "That does not block the merge, but look at it first." : merge();
+                new VerdictSentence(report, coverage).suspiciousGrowth().isPresent()
+                        ? "If you intended that cost, you can merge. Otherwise, fix it first."
+                        : merge();
             case LIMIT_BREACHED ->
                 new Account(report).acceptances().isEmpty()
                         ? "Make it cheaper before you merge."
@@ -94,10 +97,10 @@ record Guidance(ReportDocument report, PatchCoverage coverage, Text verdict) {
             return "You can merge; the advice below is optional. " + help();
         }
         if (!Notes.warnings(report).isEmpty()) {
-            return "You can merge, but see the notes below. " + help();
+            return "You can merge; the notes below do not block that. " + help();
         }
         boolean brief = ReportSections.isHarmless(report) && report.measured().isEmpty();
-        return brief && help().isEmpty() ? "Nothing to do." : "You can merge. " + help();
+        return brief && help().isEmpty() ? Page.NOTHING_TO_DO : "You can merge. " + help();
     }
 
     /** A new method has no earlier cost, whatever the author does. */

@@ -84,12 +84,7 @@ record PlainPass(ReportDocument report, PatchCoverage coverage) {
                     ? Optional.empty()
                     : Optional.of("no method has changed, and " + AccountNotes.noTestChecked(report));
         }
-        String reasons = GapWords.reasons(coverage);
-        return Optional.of(
-                reasons.contains("changed method")
-                        ? reasons
-                        : "no test could check the "
-                                + GapWords.methods(coverage.rows().size(), "changed"));
+        return Optional.of(GapWords.reasons(coverage));
     }
 
     private String noGrowth() {
@@ -99,7 +94,9 @@ record PlainPass(ReportDocument report, PatchCoverage coverage) {
                         .filter(cost -> cost.ranTwice() && !cost.moved())
                         .isPresent());
         if (coverage.checked() == 0 || !hasCosts) {
-            return "no limit is broken";
+            return ReportSections.comparesCommits(report) && report.measured().isEmpty()
+                    ? "no test has become too expensive"
+                    : "no limit is broken";
         }
         String methods =
                 GapWords.methods(coverage.checked(), coverage.unchecked().isEmpty() ? "changed" : "checked");

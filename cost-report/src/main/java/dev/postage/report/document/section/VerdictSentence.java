@@ -55,12 +55,7 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                 && report.upgrade().isEmpty()) {
             return Text.of("Nothing was measured").in(Tone.STRONG);
         }
-        Optional<Text> warning = RunawaySection.clause(report)
-                .map(Text::of)
-                .or(() -> ofFindings(finding -> true, false))
-                .or(() -> outsideRows(growth -> true))
-                .or(this::editedGrowth)
-                .or(() -> unchecked().map(Text::of));
+        Optional<Text> warning = suspiciousGrowth().or(() -> unchecked().map(Text::of));
         Optional<Text> ofShard = ShardResult.in(report)
                 .map(shard ->
                         Text.of("No verdict yet: this is only " + shard.id()).in(Tone.STRONG));
@@ -68,6 +63,15 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                         clause -> Text.of("Passed, but ").then(clause).in(Tone.WARNING)))
                 .or(() -> accepted().map(PlainPass::passed))
                 .orElseGet(new PlainPass(report, coverage)::verdict);
+    }
+
+    /** The clause on growth that breaks no limit, but that the author should look at. */
+    Optional<Text> suspiciousGrowth() {
+        return RunawaySection.clause(report)
+                .map(Text::of)
+                .or(() -> ofFindings(finding -> true, false))
+                .or(() -> outsideRows(growth -> true))
+                .or(this::editedGrowth);
     }
 
     private Optional<Text> outsideRows(Predicate<LargeGrowth> chosen) {

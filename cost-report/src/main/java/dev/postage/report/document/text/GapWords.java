@@ -4,6 +4,7 @@ import dev.postage.report.document.PatchCoverage;
 import dev.postage.report.verdict.MethodGap;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -11,47 +12,48 @@ import java.util.stream.Collectors;
  * The words for a reason why changed methods were not checked.
  *
  * @param remark for the row of one method
- * @param clause with {@code %s} in place of the methods
+ * @param possession follows "has" or "have", for one method or several
  * @param help what would have them checked, in the imperative
  */
-public record GapWords(String remark, String clause, String help) {
+public record GapWords(String remark, String possession, String help) {
+    private static final String ADD_TESTS = "add tests";
     private static final String MERGE_TESTS = "merge new or edited tests ahead of the code";
 
     public static GapWords of(MethodGap gap) {
         return switch (gap) {
-            case UNMEASURED -> new GapWords("no measured cost", "no cost was measured for %s", "add tests");
-            case NO_TEST -> new GapWords("no test runs it", "no test runs %s", "add tests");
+            case UNMEASURED -> new GapWords("no measured cost", "no measured cost", ADD_TESTS);
+            case NO_TEST -> new GapWords("no test runs it", "no test", ADD_TESTS);
             case OUTSIDE_TESTS ->
-                new GapWords(
-                        "only startup or other threads run it", "only startup or other threads run %s", "add tests");
+                new GapWords("only startup or other threads run it", "no cost in any test", ADD_TESTS);
             case UNCOUNTED_TESTS ->
-                new GapWords("counts are missing", "counts are missing for %s", "fix what the notes below name");
-            case NEW_TESTS -> new GapWords("only new tests run it", "only new tests run %s", MERGE_TESTS);
-            case CHANGED_TESTS -> new GapWords("its tests have changed", "tests have changed for %s", MERGE_TESTS);
-            case FAILING_TESTS -> new GapWords("its tests fail", "tests fail for %s", "repair the failing tests");
-            case VARYING_TESTS ->
-                new GapWords("its tests vary", "tests vary for %s", "give tests fixed data and seeds");
+                new GapWords("counts are missing", "missing counts", "fix what the notes below name");
+            case NEW_TESTS -> new GapWords("only new tests run it", "only new tests", MERGE_TESTS);
+            case CHANGED_TESTS -> new GapWords("its tests have changed", "new or edited tests", MERGE_TESTS);
+            case FAILING_TESTS -> new GapWords("its tests fail", "failing tests", "repair the failing tests");
+            case VARYING_TESTS -> new GapWords("its tests vary", "tests that vary", "give tests fixed data and seeds");
         };
     }
 
     /**
-     * The reasons of all unchecked methods, such as {@code no test runs 5; tests vary for 2}, or {@code no test runs the 3
-     * changed methods}.
+     * The reasons of all unchecked methods, such as {@code the 3 changed methods have no test}, or after those that
+     * were checked, {@code of the others, 5 have no test and 1 has only new tests}.
      */
     public static String reasons(PatchCoverage coverage) {
-        Map<String, Long> clauses = coverage.unchecked().stream()
+        Map<String, Long> counts = coverage.unchecked().stream()
                 .sorted(Comparator.comparing(row -> row.gap().orElseThrow()))
-                .map(row -> of(row.gap().orElseThrow())
-                        .clause()
-                        .replace("%s", row.lambda().isEmpty() ? "%s" : "a lambda in %s"))
-                .collect(Collectors.groupingBy(clause -> clause, LinkedHashMap::new, Collectors.counting()));
+                .map(row -> (row.lambda().isEmpty() ? "" : "a lambda with ")
+                        + of(row.gap().orElseThrow()).possession())
+                .collect(Collectors.groupingBy(what -> what, LinkedHashMap::new, Collectors.counting()));
         int rest = coverage.unchecked().size();
         String all = coverage.checked() == 0
                 ? "the " + methods(rest, "changed")
                 : "the other" + (rest == 1 ? "" : " " + Numbers.whole(rest));
-        return clauses.entrySet().stream()
-                .map(each -> each.getKey().replace("%s", clauses.size() == 1 ? all : Numbers.whole(each.getValue())))
-                .collect(Collectors.joining("; "));
+        List<String> clauses = counts.entrySet().stream()
+                .map(each -> (counts.size() == 1 ? all : Numbers.whole(each.getValue()))
+                        + (each.getValue() == 1 ? " has " : " have ")
+                        + each.getKey())
+                .toList();
+        return (counts.size() == 1 ? "" : "of " + all + ", ") + PlainText.enumerated(clauses);
     }
 
     /** Follows the word "the": {@code changed method} or {@code 3 changed methods}. */

@@ -131,7 +131,7 @@ final class VerdictTableTest {
         assertThat(verdictOf(report)).as("%s%n%s", story, screen).isEqualTo(script.get("verdict"));
         assertThat(rulesOf(report)).as(story).isEqualTo(script.getOrDefault("rule", ""));
         assertThat(screen).as(story).matches("(?s)(" + OPENINGS.get(report.outcome()) + ").*");
-        if (screen.contains("Nothing to do.")) {
+        if (screen.contains("You can merge, with nothing to do.")) {
             assertThat(screen.lines()).as("%s%n%s", story, screen).hasSizeLessThanOrEqualTo(6);
         }
         if (script.containsKey("opens")) {

@@ -31,8 +31,8 @@ final class ManyModulesTest {
     @Test
     void listsTheModulesOnlyInTheDetails() throws Exception {
         assertThat(TerminalReport.render(report(0), false))
-                .startsWith("Passed: no limit is broken. No method is new or changed. Compared 30 tests.")
-                .contains("You can merge, but see the notes below.")
+                .startsWith("Passed: no test has become too expensive.\nThe change has no method that needs a check")
+                .contains("You can merge; the notes below do not block that.")
                 .endsWith("\nA test timed out.\n\n30 tests in 30 suites: 30 pass (exit code 0)\n");
         assertThat(TerminalReport.render(report(0), false, new Verbosity(true, false)))
                 .containsPattern("module29 +1 +1 pass");

@@ -102,6 +102,6 @@ final class MarkdownReportTest {
         assertThat(text)
                 .startsWith("### \u274c Error in `failed-0`: &#60;")
                 .contains(" (and 399 more errors)\n", "Postage, 800 scenarios: 400 pass (no limits), 400 fail (error)")
-                .contains("- `failed-0`: ", "\nand 397 more scenarios\n", "Left out for brevity: ");
+                .contains("- `failed-0`: ", "\nand 399 more scenarios\n", "Left out for brevity: ");
     }
 }

@@ -57,7 +57,7 @@ final class ShortAnswerTest {
         change(CodeChange.Kind.ADDED, "shop.Till", "doubled", "()V", Optional.empty(), 5);
 
         assertThat(TerminalReport.render(report(false), false)).isEqualTo("""
-                Nothing compared: only new tests run the changed method. Nothing to do.
+                Nothing compared: the changed method has only new tests. You can merge, with nothing to do.
 
                 changed method             calls  instructions/call  objects/call  method's total
                 Till.doubled(Till.java:7)      1                  5             0             new  only new tests run it
@@ -65,9 +65,9 @@ final class ShortAnswerTest {
                 300 tests: 299 pass, 1 new; 1 changed method: 1 new (exit code 0)
                 """);
         assertThat(MarkdownReport.render(report(false))).isEqualTo("""
-                ### \u2139\ufe0f Nothing compared: only new tests run the changed method
+                ### \u2139\ufe0f Nothing compared: the changed method has only new tests
 
-                Nothing to do.<br><sub>Postage, 300 tests: 299 pass, 1 new; 1 changed method: 1 new</sub>
+                You can merge, with nothing to do.<br><sub>Postage, 300 tests: 299 pass, 1 new; 1 changed method: 1 new</sub>
 
                 | changed method | calls | instructions/call | objects/call | method's total |  |
                 | :-- | --: | --: | --: | --: | :-- |
@@ -96,7 +96,7 @@ final class ShortAnswerTest {
         unchecked("lambda$clean$1");
 
         assertThat(TerminalReport.render(report(false), false))
-                .contains("no test runs a lambda in the changed method.", "same  lambda in line 3: no test runs it")
+                .contains("the changed method has a lambda with no test.", "same  lambda in line 3: no test runs it")
                 .contains("; 1 changed method: 1 not checked")
                 .containsOnlyOnce("Till.clean")
                 .doesNotContain("Nothing compared", "lambda$");
@@ -159,7 +159,7 @@ final class ShortAnswerTest {
         assertThat(text)
                 .contains(
                         "more changed methods",
-                        "Checked 60 of 61 changed methods: no test runs the other.",
+                        "Checked 60 of 61 changed methods; the other has no test.",
                         "For details");
         assertThat(comment.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(2_000);
         assertThat(comment)

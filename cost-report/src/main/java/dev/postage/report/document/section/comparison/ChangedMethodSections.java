@@ -43,6 +43,10 @@ import java.util.stream.Stream;
 /** The table of what each changed method costs, with the notices and the advice on them. */
 public final class ChangedMethodSections {
     private static final int MAX_NAMED = 3;
+
+    /** How many columns the table has for numbers. */
+    private static final int NUMBERS = 6;
+
     private static final Set<MetricType> COLUMNS =
             Set.of(MetricType.INSTRUCTIONS, MetricType.OBJECTS, MetricType.SQL_STATEMENTS, MetricType.SQL_ROWS);
     private static final Text NOTICE = Text.of("notice").in(Tone.WARNING);
@@ -131,11 +135,12 @@ public final class ChangedMethodSections {
                     .map(words -> overloads.get(words.method().cause()) > 1 ? words.withParameters() : words.name())
                     .orElseGet(() -> CauseFormatter.shortName(row.code()).plain()));
             if (row.cost().isEmpty()) {
+                // the reason takes the place of the numbers, which keeps the table narrow
+                int skipped = measured.isEmpty() ? NUMBERS + 1 : 1;
                 table.row()
                         .add(name)
-                        .text("")
-                        .numbers("", "", "", "", "", "")
-                        .text(reason(row).orElse("checked"));
+                        .add(Cell.EMPTY.spanning(skipped))
+                        .add(Cell.text(reason(row).orElse("checked")).spanning(NUMBERS + 2 - skipped));
                 continue;
             }
             ChangedMethod method = row.method().orElseThrow();
@@ -210,14 +215,11 @@ public final class ChangedMethodSections {
                 method.cause(), method.doubled().isPresent() || method.repeatsMock() ? NOTICE : Text.EMPTY);
     }
 
-    /** A method that is the cause of a failure or another notice gets no second sentence. */
+    /** A method that is the cause of a failure or another notice gets no second sentence, except for a lock. */
     private Stream<Text> doubling(ChangedMethod method) {
         ChangedMethodWords words = new ChangedMethodWords(method);
-        return words
-                .doubling()
-                .filter(any -> method.fails() || !marks.containsKey(method.cause()))
-                .map(Text.code(words.name())::then)
-                .stream();
+        boolean explained = !method.fails() && !method.takesNewLock() && marks.containsKey(method.cause());
+        return explained ? Stream.empty() : words.doubling().map(Text.code(words.name())::then).stream();
     }
 
     /** Each piece of advice once, after the lines that it applies to. */
