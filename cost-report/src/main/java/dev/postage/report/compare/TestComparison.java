@@ -26,6 +26,7 @@ import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.compare.suites.SuiteCounter;
 import dev.postage.report.cost.code.changes.EditedMethod;
 import dev.postage.report.document.Account;
+import dev.postage.report.document.PatchCoverage;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.classpath.SourceFiles;
@@ -195,6 +196,9 @@ record TestComparison(
         SuiteComparisonNotes gaps = new SuiteComparisonNotes(base.name(), before, counted, suites);
         notes.addAll(gaps.warnings(options.shard()));
         findings.background().addAll(gaps.background());
+        if (methods.edits().methods().isEmpty() && changes.spareMainCode()) {
+            findings.background().add(PatchCoverage.SAME_MAIN_CODE);
+        }
         suites.build().adjustments().replacedJava().ifPresent(findings.background()::add);
         notes.addAll(suites.build().adjustments().notes());
         notes.addAll(before.notes());

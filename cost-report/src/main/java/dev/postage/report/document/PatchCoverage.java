@@ -23,6 +23,9 @@ public record PatchCoverage(List<Row> rows) {
     /** A method whose cost has moved by this many per cent matters more than one that was not checked. */
     public static final int NOTABLE_PERCENT = 5;
 
+    /** Is among the {@link Upgrade#background} notes of a change to nothing but tests, documents and the build. */
+    public static final String SAME_MAIN_CODE = "No source file or resource of the main code has changed.";
+
     private static final Set<String> BOILERPLATE = Set.of("equals", "hashCode", "toString");
 
     /**

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  */
 public record ChangedFiles(List<String> paths) {
     private static final Pattern RESOURCE = Pattern.compile("(?:.*/)?src/(?:main|\\w+Main)/resources/(.*)");
+    private static final Pattern SOURCE = Pattern.compile(".*\\.(java|kt|scala|groovy|aj)");
     private static final Pattern TEST_OR_PROSE =
             Pattern.compile("(?:(?!src/)[^/]+/)*(src/(test|testFixtures|\\w+Test)/.*|[^/]*\\.(md|adoc|rst))");
 
@@ -40,6 +41,14 @@ public record ChangedFiles(List<String> paths) {
                 .filter(Matcher::matches)
                 .map(resource -> resource.group(1))
                 .toList();
+    }
+
+    /** Whether none of them is a source file or a resource of the main code. */
+    public boolean spareMainCode() {
+        return resources().isEmpty()
+                && paths.stream()
+                        .noneMatch(SOURCE.asMatchPredicate()
+                                .and(TEST_OR_PROSE.asMatchPredicate().negate()));
     }
 
     /** Whether there are any, and all are tests or documents, which cannot change what the product costs. */

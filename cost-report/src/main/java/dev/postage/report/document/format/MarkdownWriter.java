@@ -87,7 +87,9 @@ record MarkdownWriter(Abridged abridged, int visibleRows) {
             int columns = table.columns();
             List<Table.Row> rows =
                     table.rows().stream().filter(row -> !row.isEmpty()).toList();
-            return capped(rows, table.noun(), some -> header + join(some, row -> row(row, columns), ""));
+            int most =
+                    table.noun().equals(Content.CHANGED_METHOD) ? Math.min(visibleRows, Block.Series.FEW) : visibleRows;
+            return capped(rows, most, table.noun(), some -> header + join(some, row -> row(row, columns), ""));
         }
         if (block instanceof Block.Labelled labelled) {
             return (labelled.label().isEmpty() ? "" : line(Text.of(labelled.label())) + "\n")

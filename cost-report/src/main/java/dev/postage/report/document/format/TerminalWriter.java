@@ -124,8 +124,9 @@ public final class TerminalWriter {
     private void table(Table table, String indent) {
         int rows = table.rows().size();
         int shown = table.isRuled() ? screen.shownOfMain(rows) : screen.shown(rows, table.noun());
+        Table visible = (table.isRuled() ? table.worstRows(shown) : table.firstRows(shown)).withoutEmptyColumns();
         new TextTable(
-                        (table.isRuled() ? table.worstRows(shown) : table.firstRows(shown)).withoutEmptyColumns(),
+                        table.noun().equals(Content.CHANGED_METHOD) ? visible.withNotesInRows() : visible,
                         LineBreaks.COLUMNS - indent.length(),
                         screen.detail() != Screen.Detail.WHOLE
                                 || List.of(Content.SOURCE_LINE, Content.CHANGED_METHOD)

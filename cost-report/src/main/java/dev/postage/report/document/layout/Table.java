@@ -135,6 +135,21 @@ public final class Table implements Block {
         return copy(rows, row -> row.inColumns(used));
     }
 
+    /** A copy for a terminal, where the note of a name ends its row, or fills the row if that is otherwise empty. */
+    public Table withNotesInRows() {
+        return copy(rows, row -> {
+            List<Cell> cells = new ArrayList<>(row.cells);
+            if (!cells.isEmpty() && !cells.get(0).note().isEmpty()) {
+                Cell note = Cell.text(cells.get(0).note());
+                if (cells.stream().skip(1).allMatch(cell -> cell.text().isEmpty())) {
+                    return List.of(cells.get(0), note.spanning(Math.max(1, columns() - 1)));
+                }
+                cells.add(note);
+            }
+            return cells;
+        });
+    }
+
     private Table copy(List<Row> kept, Function<Row, List<Cell>> cells) {
         Table copy = new Table(ruled);
         copy.noun = noun;

@@ -6,6 +6,7 @@ import dev.postage.report.document.Finding;
 import dev.postage.report.document.PatchCoverage;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ShardResult;
+import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.layout.Page;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
@@ -33,7 +34,7 @@ record Guidance(ReportDocument report, PatchCoverage coverage, Text verdict) {
     private String checked(boolean isChange) {
         int all = coverage.rows().size();
         if (all == 0) {
-            return !isChange || !report.measured().isEmpty()
+            return !isChange || !report.measured().isEmpty() || verdict.tone() == Tone.STRONG
                     ? ""
                     : report.suites().isEmpty() ? "No test was compared." : withoutMethods();
         }
@@ -58,15 +59,18 @@ record Guidance(ReportDocument report, PatchCoverage coverage, Text verdict) {
     }
 
     private String withoutMethods() {
-        List<Account.Result> tests = new Account(report).results().toList();
-        long compared = tests.stream().filter(Account.Result::isCompared).count();
-        int jars = report.upgrade().orElseThrow().jars().size();
-        return verdict.tone() == Tone.STRONG
-                ? ""
-                : "The change has no method that needs a check, so it was checked by the cost of "
-                        + (compared == tests.size() ? compared == 1 ? "" : "all " : Numbers.whole(compared) + " of ")
-                        + PlainText.counted(tests.size(), "test")
-                        + (jars == 0 ? "." : ", with " + PlainText.counted(jars, "changed jar") + ".");
+        Upgrade upgrade = report.upgrade().orElseThrow();
+        long compared =
+                new Account(report).results().filter(Account.Result::isCompared).count();
+        String extent =
+                "checked as far as " + PlainText.counted(compared, "test") + (compared == 1 ? " uses " : " use ");
+        if (!upgrade.background().contains(PatchCoverage.SAME_MAIN_CODE)) {
+            return "No method that does real work is new or edited. The other changes were " + extent + "them.";
+        }
+        return "Your change does not touch the main code"
+                + (upgrade.jars().isEmpty()
+                        ? ", so there was nothing in it to check."
+                        : ". The libraries that it changes were " + extent + "them.");
     }
 
     private String action() {

@@ -58,7 +58,9 @@ record PlainPass(ReportDocument report, PatchCoverage coverage) {
 
     private static Optional<Text> growth(List<ChangedMethod> grown) {
         return grown.stream().findFirst().map(method -> {
-            String others = grown.size() == 1 ? "" : ", and " + PlainText.counted(grown.size() - 1, "other") + " grew";
+            String others = grown.size() == 1
+                    ? ""
+                    : ", and " + PlainText.counted(grown.size() - 1, "other method") + " grew too";
             return name(method).then(" costs " + new ChangedMethodWords(method).growth() + others);
         });
     }
@@ -95,7 +97,10 @@ record PlainPass(ReportDocument report, PatchCoverage coverage) {
                         .isPresent());
         if (coverage.checked() == 0 || !hasCosts) {
             return ReportSections.comparesCommits(report) && report.measured().isEmpty()
-                    ? "no test has become too expensive"
+                    ? (new Account(report).results().allMatch(Account.Result::isCompared)
+                                    ? "no test"
+                                    : "no compared test")
+                            + " has become too expensive"
                     : "no limit is broken";
         }
         String methods =

@@ -24,7 +24,8 @@ public record GapWords(String remark, String possession, String help) {
             case UNMEASURED -> new GapWords("no measured cost", "no measured cost", ADD_TESTS);
             case NO_TEST -> new GapWords("no test runs it", "no test", ADD_TESTS);
             case OUTSIDE_TESTS ->
-                new GapWords("only startup or other threads run it", "no cost in any test", ADD_TESTS);
+                new GapWords(
+                        "only startup or other threads run it", "work only at startup or on other threads", ADD_TESTS);
             case UNCOUNTED_TESTS ->
                 new GapWords("counts are missing", "missing counts", "fix what the notes below name");
             case NEW_TESTS -> new GapWords("only new tests run it", "only new tests", MERGE_TESTS);
@@ -53,7 +54,8 @@ public record GapWords(String remark, String possession, String help) {
                         + (each.getValue() == 1 ? " has " : " have ")
                         + each.getKey())
                 .toList();
-        return (counts.size() == 1 ? "" : "of " + all + ", ") + PlainText.enumerated(clauses);
+        return (counts.size() == 1 ? "" : coverage.checked() == 0 ? "of " + all + ", " : "of the others, ")
+                + PlainText.enumerated(clauses);
     }
 
     /** Follows the word "the": {@code changed method} or {@code 3 changed methods}. */

@@ -31,7 +31,7 @@ final class ManyModulesTest {
     @Test
     void listsTheModulesOnlyInTheDetails() throws Exception {
         assertThat(TerminalReport.render(report(0), false))
-                .startsWith("Passed: no test has become too expensive.\nThe change has no method that needs a check")
+                .startsWith("Passed: no test has become too expensive.\nNo method that does real work")
                 .contains("You can merge; the notes below do not block that.")
                 .endsWith("\nA test timed out.\n\n30 tests in 30 suites: 30 pass (exit code 0)\n");
         assertThat(TerminalReport.render(report(0), false, new Verbosity(true, false)))

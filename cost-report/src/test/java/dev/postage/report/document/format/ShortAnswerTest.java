@@ -8,7 +8,9 @@ import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.document.ChangedCode;
 import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.DocumentException;
+import dev.postage.report.document.JarChange;
 import dev.postage.report.document.MeasuredPlaces;
+import dev.postage.report.document.PatchCoverage;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.verdict.accept.Acceptance;
@@ -69,9 +71,9 @@ final class ShortAnswerTest {
 
                 You can merge, with nothing to do.<br><sub>Postage, 300 tests: 299 pass, 1 new; 1 changed method: 1 new</sub>
 
-                | changed method | calls | instructions/call | objects/call | method's total |  |
-                | :-- | --: | --: | --: | --: | :-- |
-                | `Till.doubled(Till.java:7)` | 1 | 5 | 0 | new | only new tests run it |
+                | changed method | calls | instructions/call | objects/call | method's total |
+                | :-- | --: | --: | --: | --: |
+                | `Till.doubled(Till.java:7)`<br>only new tests run it | 1 | 5 | 0 | new |
                 """);
     }
 
@@ -107,6 +109,20 @@ final class ShortAnswerTest {
         List.of("equals", "hashCode", "toString", "checkOut").forEach(this::unchecked);
 
         assertThat(TerminalReport.render(report(false), false)).containsSubsequence("Till.checkOut", "Till.equals");
+    }
+
+    @Test
+    void saysThatAChangeOutsideTheMainCodeLeavesNothingToCheck() throws Exception {
+        List<String> notes = List.of(PatchCoverage.SAME_MAIN_CODE);
+        JarChange jar = new JarChange("codec", Optional.of("1.0"), Optional.of("1.1"), true);
+
+        assertThat(TerminalReport.render(
+                        report(false).of(new Upgrade(List.of(), notes, List.of(), List.of(), notes)), false))
+                .contains("Your change does not touch the main code, so there was nothing in it to check.")
+                .startsWith("Passed: no compared test has become too expensive.");
+        assertThat(TerminalReport.render(
+                        report(false).of(new Upgrade(List.of(jar), notes, List.of(), List.of(), notes)), false))
+                .contains("The libraries that it changes were checked as far as 299 tests use them.");
     }
 
     @Test

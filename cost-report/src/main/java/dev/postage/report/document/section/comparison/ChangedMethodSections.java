@@ -43,10 +43,6 @@ import java.util.stream.Stream;
 /** The table of what each changed method costs, with the notices and the advice on them. */
 public final class ChangedMethodSections {
     private static final int MAX_NAMED = 3;
-
-    /** How many columns the table has for numbers. */
-    private static final int NUMBERS = 6;
-
     private static final Set<MetricType> COLUMNS =
             Set.of(MetricType.INSTRUCTIONS, MetricType.OBJECTS, MetricType.SQL_STATEMENTS, MetricType.SQL_ROWS);
     private static final Text NOTICE = Text.of("notice").in(Tone.WARNING);
@@ -128,19 +124,17 @@ public final class ChangedMethodSections {
         table.header()
                 .text(Content.CHANGED_METHOD, "in")
                 .numbers("calls", "instructions/call", "objects/call", "SQL/call", "rows/call", "method's total")
-                .text(measured.isEmpty() ? "why it was not checked" : "");
+                .text("");
         for (Row row : rows) {
             Cell name = Cell.code(row.method()
-                    .map(ChangedMethodWords::new)
-                    .map(words -> overloads.get(words.method().cause()) > 1 ? words.withParameters() : words.name())
-                    .orElseGet(() -> CauseFormatter.shortName(row.code()).plain()));
+                            .map(ChangedMethodWords::new)
+                            .map(words ->
+                                    overloads.get(words.method().cause()) > 1 ? words.withParameters() : words.name())
+                            .orElseGet(
+                                    () -> CauseFormatter.shortName(row.code()).plain()))
+                    .withNote(Text.of(reason(row)));
             if (row.cost().isEmpty()) {
-                // the reason takes the place of the numbers, which keeps the table narrow
-                int skipped = measured.isEmpty() ? NUMBERS + 1 : 1;
-                table.row()
-                        .add(name)
-                        .add(Cell.EMPTY.spanning(skipped))
-                        .add(Cell.text(reason(row).orElse("checked")).spanning(NUMBERS + 2 - skipped));
+                table.row().add(name).add(Cell.EMPTY.spanning(table.columns() - 1));
                 continue;
             }
             ChangedMethod method = row.method().orElseThrow();
@@ -157,25 +151,23 @@ public final class ChangedMethodSections {
                                         .replaceFirst("^0$", ""),
                                 cost.readsMoreRows() ? perCall(cost, ChangedMethod.Totals::sqlRows) : "")
                         .add(total(method, cost))
-                        .add(Cell.text(remark(row, cost.moved() ? Text.of("moved") : mark(method, cost))));
+                        .add(Cell.text(cost.moved() ? Text.of("moved") : mark(method, cost)));
             }
         }
         return table.withoutEmptyColumns();
     }
 
-    private static Optional<String> reason(Row row) {
+    /** Empty if the row needs no explanation, or if another shard may check it. */
+    private String reason(Row row) {
         String lambda = row.lambda()
                 .map(code ->
                         "lambda" + code.line().map(line -> " in line " + line).orElse("") + ": ")
                 .orElse("");
-        return row.gap().map(gap -> lambda + GapWords.of(gap).remark());
-    }
-
-    private Text remark(Row row, Text mark) {
-        return reason(row)
-                .filter(reason -> ShardResult.in(report).isEmpty())
-                .map(reason -> mark.then((mark.isEmpty() ? "" : "; ") + reason))
-                .orElse(mark);
+        return ShardResult.in(report).isPresent()
+                ? ""
+                : row.gap()
+                        .map(gap -> lambda + GapWords.of(gap).remark())
+                        .orElse(row.cost().isEmpty() ? "checked by the cost of its tests" : "");
     }
 
     /** An embedded database or a persistence context gets cheaper when it is asked the wrong way, which is no gain. */
