@@ -14,7 +14,7 @@ assert text('fail.log').contains('A message costs more than its limit')
 assert text('target/postage/report.html').contains('112.0')
 // one entry for each of the three measurements: save, pass and fail
 def summary = text('shop/summary.md').readLines()
-assert summary.count { it =~ /^#+ .*Postage/ } == 3
+assert summary.count { it =~ /<sub>Postage, / } == 3
 
 assert text('shop/target/postage/row.html').contains('"shop.Till"')
 assert text('unknown.log').contains("No project in this build has a scenario named 'column'. Available scenarios: row (in shop).")

@@ -128,16 +128,19 @@ final class CompareMethodsIT {
     @Test
     void noticesDoublingButNotInATinyMethodOrInMovedWork() {
         assertThat(methods).filteredOn(each -> each.doubled().isPresent()).containsExactly(method("grows"));
-        assertThat(screen.lines().limit(2))
+        assertThat(screen.lines()
+                        .dropWhile(line -> !line.startsWith("changed method"))
+                        .limit(2))
                 .last()
                 .asString()
                 .matches("Cart.grows\\(Cart.java:5\\) +3 +47 -> 407 .* 8.7 times +notice");
     }
 
     @Test
-    void namesWhatNothingRan() {
+    void namesWhatNothingRan() throws IOException {
         assertThat(method("idle").costs()).isEmpty();
-        assertThat(screen).contains("Cart.idle");
+        assertThat(screen).contains("1 has no test");
+        assertThat(Files.readString(folder.resolve("r.html"))).containsPattern("Cart.idle.*no test runs it");
     }
 
     @Test
@@ -153,7 +156,7 @@ final class CompareMethodsIT {
     }
 
     @Test
-    void opensTheCommentWithTheTableAndShowsTheSourceInThePage() throws IOException {
+    void opensTheCommentWithTheMethodAndShowsTheSourceInThePage() throws IOException {
         assertThat(Files.readAllLines(folder.resolve("r.md")).subList(0, 7))
                 .anyMatch(line -> line.contains("Cart.grows"));
         assertThat(Files.readString(folder.resolve("r.html")))

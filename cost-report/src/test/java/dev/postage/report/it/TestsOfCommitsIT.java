@@ -105,7 +105,7 @@ final class TestsOfCommitsIT {
     /** Runs once. Repeating it without a cache would instrument the JDK in each of some twenty test JVMs. */
     private CommandLineRun compare() throws IOException {
         CommandLineRun run = new ShopProject(folder).postage("upgrade", "--base", "HEAD", "--tests");
-        assertThat(run.out().lines()).hasSizeLessThanOrEqualTo(25);
+        assertThat(run.out().lines()).hasSizeLessThanOrEqualTo(29);
         return run;
     }
 

@@ -76,7 +76,7 @@ final class UpgradeIT {
                 .ends(0)
                 .out();
         assertThat(out)
-                .containsPattern("\\ABefore and after, per message\n +metric +2\\.1 +2\\.2 +change")
+                .containsPattern("\\APassed: .*\n\nBefore and after, per message\n +metric +2\\.1 +2\\.2 +change")
                 .contains("  snakeyaml 2.1 -> 2.2\n")
                 .contains("Per message: -2.0 instructions, +0 objects, +0 bytes.")
                 .contains("org.yaml.snakeyaml.representer.BaseRepresenter.representScalar")

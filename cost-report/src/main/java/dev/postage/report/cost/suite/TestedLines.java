@@ -224,7 +224,7 @@ public final class TestedLines {
                 .toList();
     }
 
-    /** The calls and methods that {@link #lines} leaves out, the most expensive first, with their {@link MethodCost#ENTRIES}. */
+    /** What {@link #lines} leaves out, the most expensive first, with its {@link MethodCost#ENTRIES}. */
     public List<LineCost> oneTimeLines() {
         return leftOut.entrySet().stream()
                 .map(line -> line.getKey().with(line.getKey().description(), line.getValue(), Optional.empty()))

@@ -74,7 +74,13 @@ record Screen(int rows, int parts, Detail detail) {
      * @param ending what follows the body, with only the first few entries of its lists; a long one adds to a small screen
      */
     static String fit(long failures, Function<Screen, String> body, Function<Screen, String> ending) {
-        long lines = Math.min(MOST_LINES, LINES_OF_FAILURE + LINES_PER_FURTHER_FAILURE * Math.max(0, failures - 1));
+        return fit(failures, 0, body, ending);
+    }
+
+    /** The same for a comparison, whose verdict adds so many lines to a small screen. */
+    static String fit(long failures, int opening, Function<Screen, String> body, Function<Screen, String> ending) {
+        long lines = Math.min(
+                MOST_LINES, opening + LINES_OF_FAILURE + LINES_PER_FURTHER_FAILURE * Math.max(0, failures - 1));
         // a list may have an entry for each failure
         List<Screen> screens = lessDetail((int) Math.max(USUAL_ROWS, Math.min(failures, LINES_OF_FAILURE)));
         return fit(lines, screens, body, ending);

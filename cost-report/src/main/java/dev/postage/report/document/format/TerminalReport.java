@@ -142,6 +142,9 @@ public final class TerminalReport {
                         .write(decisions)
                         .write(ending(page, isOnlyAnError(report) ? List.of() : List.of(hint)))
                         .text();
+        int spared = report.upgrade().isEmpty() || page.guidance().isEmpty()
+                ? 0
+                : opening.blocks().size() + 1;
         // a list of lines gets the largest screen, as many failures do
         boolean listsLines =
                 sections.stream().flatMap(section -> section.content().stream()).anyMatch(Screen::listsLines);
@@ -154,12 +157,12 @@ public final class TerminalReport {
                 && report.timings().isEmpty()) {
             boolean twoKinds = failures > 1
                     && Finding.in(report).stream().anyMatch(finding -> finding.fails() && !finding.followsRows());
-            return Screen.fit(!onlyTests ? parts : twoKinds ? 2 : 1, body, ending);
+            return Screen.fit(!onlyTests ? parts : twoKinds ? 2 : 1, spared, body, ending);
         }
         List<Section> withoutLines = decisions.subList(verbosity.lines() > 0 ? 1 : 0, decisions.size());
         return whole.apply(Screen.LARGEST, withoutLines).lines().count() <= Screen.MOST_LINES
                 ? whole.apply(Screen.LARGEST, decisions)
-                : parts > 0 ? Screen.fit(parts, body, ending) : Screen.fitPassing(body, ending);
+                : parts > 0 ? Screen.fit(parts, spared, body, ending) : Screen.fitPassing(body, ending);
     }
 
     private static boolean isOnlyAnError(ReportDocument report) {

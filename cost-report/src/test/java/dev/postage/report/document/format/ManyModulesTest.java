@@ -41,8 +41,8 @@ final class ManyModulesTest {
     @Test
     void showsTheFirstCausesOnOneScreen() throws Exception {
         String text = TerminalReport.render(report(10), false);
-        assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
-        assertThat(text).contains("Till0", "Till1", "Till2", "and 7 more causes", "A test timed out.", "10 fail");
+        assertThat(text.lines()).hasSizeLessThanOrEqualTo(29);
+        assertThat(text).contains("Till0", "Till1", "Till2", "and 6 more causes", "A test timed out.", "10 fail");
     }
 
     @Test
