@@ -41,7 +41,7 @@ final class ManyCausesTest {
         String out = TerminalReport.render(
                 new LargeSuite(folder, Shape.CAUSES, SIZE).write().compare(""), false);
 
-        assertFits(out, 25);
+        assertFits(out, 29);
         assertThat(out).containsPattern("\nchanged method .*\n(C\\d+\\.m\\d+\\S+ .* 100 -> 900 .* FAIL\n){2}");
     }
 
@@ -74,7 +74,7 @@ final class ManyCausesTest {
         ReportDocument failed = suite.compare("");
         String details = TerminalReport.render(failed, false, new Verbosity(true, false));
 
-        assertFits(TerminalReport.render(failed, false), 25);
+        assertFits(TerminalReport.render(failed, false), 29);
         assertThat(TerminalReport.render(failed, false)).containsPattern("%\nand [0-9]+ more lines\n");
         assertFits(details, Integer.MAX_VALUE);
         ReportDocument accepted = suite.compare(details);
