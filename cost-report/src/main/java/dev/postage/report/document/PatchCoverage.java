@@ -26,6 +26,9 @@ public record PatchCoverage(List<Row> rows) {
     /** Is among the {@link Upgrade#background} notes of a change to nothing but tests, documents and the build. */
     public static final String SAME_MAIN_CODE = "No source file or resource of the main code has changed.";
 
+    /** Is part of the note on tests that the build has, but did not run. */
+    public static final String TESTS_NOT_RUN = " did not run. To count them too";
+
     private static final Set<String> BOILERPLATE = Set.of("equals", "hashCode", "toString");
 
     /**
@@ -110,6 +113,11 @@ public record PatchCoverage(List<Row> rows) {
         Account account = new Account(report);
         boolean lacksCounts =
                 !account.uncheckedModules().isEmpty() || !account.missingTests().isEmpty();
+        boolean ranAll = report.upgrade().stream()
+                .flatMap(upgrade -> upgrade.notes().stream())
+                .noneMatch(note -> note.contains(TESTS_NOT_RUN));
+        MethodGap untested =
+                lacksCounts ? MethodGap.UNCOUNTED_TESTS : ranAll ? MethodGap.NO_TEST : MethodGap.TESTS_NOT_RUN;
         Map<MethodKey, MethodGap> gaps = new HashMap<>();
         for (TestSuite suite : report.suites()) {
             for (Checked.Method method : suite.checked().changedMethods()) {
@@ -121,7 +129,7 @@ public record PatchCoverage(List<Row> rows) {
                                         : MethodGap.UNMEASURED);
                 gaps.merge(
                         method.code().key(),
-                        lacksCounts && gap == MethodGap.NO_TEST ? MethodGap.UNCOUNTED_TESTS : gap,
+                        gap == MethodGap.NO_TEST ? untested : gap,
                         (one, other) -> Collections.max(List.of(one, other)));
             }
         }

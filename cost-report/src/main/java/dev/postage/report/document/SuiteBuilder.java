@@ -11,6 +11,7 @@ import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.GrowthCause;
 import dev.postage.report.verdict.JudgedSuite;
@@ -42,7 +43,12 @@ final class SuiteBuilder {
                         .flatMap(test -> test.checks().stream().map(check -> check(test, check)))
                         .toList(),
                 judged.baseline().map(name -> comparison(name, judged)),
-                cost.failedClasses(),
+                cost.failedClasses().stream()
+                        .map(code -> UncountedRuns.marked(
+                                code,
+                                name -> cost.code().files().loaded().stream()
+                                        .anyMatch(type -> type.name().equals(name))))
+                        .toList(),
                 cost.unfinishedFiles(),
                 cost.metricProblems(),
                 cost.uncountedMetrics(),

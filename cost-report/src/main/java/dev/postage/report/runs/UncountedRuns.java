@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Who in a service has run code that could not be instrumented. Such code only spoils the rows that run it.
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param backgroundRuns how often that has happened since the first request
  */
 public record UncountedRuns(Map<String, String> byRow, String inBackground, long backgroundRuns) {
+    private static final String IN_LIBRARY = "in a library, ";
 
     /** Nobody has. */
     public static final UncountedRuns NONE = new UncountedRuns(Map.of(), "", 0);
@@ -94,9 +96,19 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
         return code.reason().endsWith(UncountedCode.TRACED);
     }
 
-    /** Whether uncounted code is a static initialiser, which no test is charged for anyway. */
-    public static boolean isOneTimeWork(Coverage.Uncounted code) {
-        return code.className().contains("#<clinit>") && isTraced(code);
+    /** The same code, with a reason that says so if it is the static initialiser of a library. */
+    public static Coverage.Uncounted marked(Coverage.Uncounted code, Predicate<String> isProjectClass) {
+        int end = code.className().indexOf("#<clinit>");
+        return end > 0
+                        && isTraced(code)
+                        && !isProjectClass.test(code.className().substring(0, end))
+                ? new Coverage.Uncounted(code.className(), IN_LIBRARY + code.reason())
+                : code;
+    }
+
+    /** Whether it was {@link #marked}. No test is charged for such code, and the user cannot change it. */
+    public static boolean isLibraryInitialiser(Coverage.Uncounted code) {
+        return code.reason().startsWith(IN_LIBRARY);
     }
 
     /** As the code reports itself: without a descriptor. */

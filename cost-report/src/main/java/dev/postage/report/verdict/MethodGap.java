@@ -18,6 +18,8 @@ public enum MethodGap {
     UNMEASURED,
     /** No test runs it. */
     NO_TEST,
+    /** No test that ran calls it, but the build has others, such as integration tests. */
+    TESTS_NOT_RUN,
     /** It ran, but only as one-time work, or on a thread that worked for no test. */
     OUTSIDE_TESTS,
     /** Tests that run it, or may do so, have no counts at one of the commits. */

@@ -47,7 +47,7 @@ final class CallsMetricIT {
         assertThat(till.steady().of(metric(DISCOUNT))).isEqualTo(new Amount(0, 12));
         assertThat(grown.out())
                 .containsPattern(
-                        "^till: .*\n +Till\\.handle\\(Till\\.java:37\\) calls Till\\$Prices\\.lookUp: \\+1 call")
+                        "^Failed in till: .*\n +Till\\.handle\\(Till\\.java:37\\) calls Till\\$Prices\\.lookUp: \\+1 call")
                 .contains(LOOK_UP + "<=2", LOOK_UP + "<=+0%", "ListPrices.lookUp", "--metric '" + LOOK_UP + "'");
         assertThat(folder.resolve("cost.md")).content().contains("Prices#lookUp)", "Prices#discount)");
 

@@ -92,7 +92,7 @@ final class CompareMavenIT {
         shop.till("core", MANY);
 
         assertThat(shop.compareIn("core").ends(0).out())
-                .contains("Nothing compared", "end the command with: -- verify");
+                .contains("Nothing compared", "no test that ran calls it", "end the command with: -- verify");
         assertThat(shop.compareIn("core", "--", "clean", "verify").ends(3).out())
                 .contains("TillIT.adds", "Till.add(Till.java:4)");
     }

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import dev.postage.report.document.PatchCoverage;
 import dev.postage.report.document.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ public record Adjustments(
                 .distinct()
                 .reduce((first, second) -> first + " " + second)
                 .map(words -> (words.equals("verify") ? "Failsafe's tests" : "Other test tasks")
-                        + " did not run. To count them too, end the command with: -- " + words);
+                        + PatchCoverage.TESTS_NOT_RUN + ", end the command with: -- " + words);
     }
 
     /** Whether the note says how a build differed from the user's own. */

@@ -23,6 +23,8 @@ public record GapWords(String remark, String possession, String help) {
         return switch (gap) {
             case UNMEASURED -> new GapWords("no measured cost", "no measured cost", ADD_TESTS);
             case NO_TEST -> new GapWords("no test runs it", "no test", ADD_TESTS);
+            case TESTS_NOT_RUN ->
+                new GapWords("no test that ran calls it", "no test that ran", "run the other tests too");
             case OUTSIDE_TESTS ->
                 new GapWords(
                         "only startup or other threads run it", "work only at startup or on other threads", ADD_TESTS);

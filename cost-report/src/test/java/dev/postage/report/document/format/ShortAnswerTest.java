@@ -126,6 +126,16 @@ final class ShortAnswerTest {
     }
 
     @Test
+    void doesNotAskForATestIfSomeDidNotRun() throws Exception {
+        unchecked("checkOut");
+        Upgrade upgrade = new Upgrade(List.of(), List.of("Integration tests" + PatchCoverage.TESTS_NOT_RUN));
+
+        assertThat(TerminalReport.render(report(false).of(upgrade), false))
+                .contains("no test that ran calls it", "To check more, run the other tests too.")
+                .doesNotContain("add tests");
+    }
+
+    @Test
     void givesTheSameAdviceOnce() throws Exception {
         for (int line = 1; line <= 5; line++) {
             advice = List.of(new ChangedMethod.Remedy("regex", line, "Compiles a pattern.", "Keep it."));

@@ -243,8 +243,8 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 "class",
                 "The numbers are lower bounds, because some code could not be counted: %s.",
                 suite.failedClasses().stream()
-                        .filter(failed ->
-                                !UncountedRuns.isOneTimeWork(failed) || suite.outcome() == ExitCode.NOT_COMPARABLE)
+                        .filter(failed -> !UncountedRuns.isLibraryInitialiser(failed)
+                                || suite.outcome() == ExitCode.NOT_COMPARABLE)
                         .map(failed -> failed.className() + ", " + failed.reason())
                         .toList());
         suite.metricProblems()
