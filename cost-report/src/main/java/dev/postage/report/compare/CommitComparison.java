@@ -256,7 +256,8 @@ final class CommitComparison {
                     findings.notes().isEmpty()
                             ? "there is nothing to measure: the build ran no tests. If they need a profile, goal or task, put it after '--'."
                                     + " To write a first scenario, see: " + setupHelp
-                            : "nothing was measured. " + String.join(" ", findings.notes()));
+                            : "nothing was measured. " + (suites.isEmpty() ? "The build ran no tests. " : "")
+                                    + String.join(" ", findings.notes()));
         }
     }
 

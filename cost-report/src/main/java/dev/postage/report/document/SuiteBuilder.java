@@ -47,7 +47,8 @@ final class SuiteBuilder {
                         .map(code -> UncountedRuns.marked(
                                 code,
                                 name -> cost.code().files().loaded().stream()
-                                        .anyMatch(type -> type.name().equals(name))))
+                                        .anyMatch(type ->
+                                                !type.ofTests() && type.name().equals(name))))
                         .toList(),
                 cost.unfinishedFiles(),
                 cost.metricProblems(),

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * @param backgroundRuns how often that has happened since the first request
  */
 public record UncountedRuns(Map<String, String> byRow, String inBackground, long backgroundRuns) {
-    private static final String IN_LIBRARY = "in a library, ";
+    private static final String FOREIGN = "outside the main code, ";
 
     /** Nobody has. */
     public static final UncountedRuns NONE = new UncountedRuns(Map.of(), "", 0);
@@ -96,19 +96,17 @@ public record UncountedRuns(Map<String, String> byRow, String inBackground, long
         return code.reason().endsWith(UncountedCode.TRACED);
     }
 
-    /** The same code, with a reason that says so if it is the static initialiser of a library. */
-    public static Coverage.Uncounted marked(Coverage.Uncounted code, Predicate<String> isProjectClass) {
+    /** The same code, with a reason that says so if it is the static initialiser of a library or a test. */
+    public static Coverage.Uncounted marked(Coverage.Uncounted code, Predicate<String> isMainClass) {
         int end = code.className().indexOf("#<clinit>");
-        return end > 0
-                        && isTraced(code)
-                        && !isProjectClass.test(code.className().substring(0, end))
-                ? new Coverage.Uncounted(code.className(), IN_LIBRARY + code.reason())
+        return end > 0 && isTraced(code) && !isMainClass.test(code.className().substring(0, end))
+                ? new Coverage.Uncounted(code.className(), FOREIGN + code.reason())
                 : code;
     }
 
-    /** Whether it was {@link #marked}. No test is charged for such code, and the user cannot change it. */
-    public static boolean isLibraryInitialiser(Coverage.Uncounted code) {
-        return code.reason().startsWith(IN_LIBRARY);
+    /** Whether it was {@link #marked}. No test is charged for such code, and no change is blamed for it. */
+    public static boolean isForeignInitialiser(Coverage.Uncounted code) {
+        return code.reason().startsWith(FOREIGN);
     }
 
     /** As the code reports itself: without a descriptor. */

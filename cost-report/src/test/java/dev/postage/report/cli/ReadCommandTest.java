@@ -51,7 +51,7 @@ final class ReadCommandTest extends ReadCommandFixture {
         Coverage.Uncounted initialiser = new Coverage.Uncounted("a.B#<clinit>()V", "too large" + UncountedCode.TRACED);
         write("two.counts", "17.0.15+6", List.of(initialiser), again(520));
         assertThat(read(0).out()).doesNotContain("a.B");
-        assertThat(read(0, "--verbose").out()).contains("libraries that were not counted", "a.B#<clinit>");
+        assertThat(read(0, "--verbose").out()).contains("tests that were not counted", "a.B#<clinit>");
     }
 
     @Test

@@ -139,11 +139,11 @@ final class AccountNotes {
         missingTests(report).forEach(name -> rows.row().add(Cell.code(name)).text("counts are missing"));
         List<String> initialisers = report.suites().stream()
                 .flatMap(suite -> suite.failedClasses().stream())
-                .filter(UncountedRuns::isLibraryInitialiser)
+                .filter(UncountedRuns::isForeignInitialiser)
                 .map(Coverage.Uncounted::className)
                 .toList();
         return new Content()
-                .labelled("Static initialisers of libraries that were not counted:", initialisers)
+                .labelled("Static initialisers of libraries and tests that were not counted:", initialisers)
                 .labelled(
                         "Benchmarks that were left out to save time:",
                         new Content()

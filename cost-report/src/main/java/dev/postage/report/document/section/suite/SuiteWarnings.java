@@ -243,7 +243,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 "class",
                 "The numbers are lower bounds, because some code could not be counted: %s.",
                 suite.failedClasses().stream()
-                        .filter(failed -> !UncountedRuns.isLibraryInitialiser(failed)
+                        .filter(failed -> !UncountedRuns.isForeignInitialiser(failed)
                                 || suite.outcome() == ExitCode.NOT_COMPARABLE)
                         .map(failed -> failed.className() + ", " + failed.reason())
                         .toList());
