@@ -87,9 +87,10 @@ record Screen(int rows, int parts, Detail detail) {
     }
 
     /** Renders the answer to a harmless change in a few lines, and fewest without a caveat; empty if it needs more. */
-    static Optional<String> fitHarmless(boolean plain, Function<Screen, String> report) {
+    static Optional<String> fitHarmless(boolean plain, Function<Screen, Optional<String>> report) {
         return IntStream.iterate(USUAL_ROWS, rows -> rows >= (plain ? 1 : FEWEST_METHODS), rows -> rows - 1)
                 .mapToObj(rows -> report.apply(new Screen(rows, MOST_LINES, Detail.ALL)))
+                .flatMap(Optional::stream)
                 .flatMap(text -> Stream.of(text, text.replace("\n\n", "\n")))
                 .filter(text -> text.lines().count() <= (plain ? LINES_OF_PLAIN_PASS : LINES_OF_HARMLESS_CHANGE))
                 .findFirst();

@@ -126,8 +126,10 @@ public final class TerminalReport {
                         .write(opening)
                         .write(sections)
                         .write(decisions);
-                return writer.write(ending(page, writer.isComplete() ? List.of() : List.of(hint)))
-                        .text();
+                // a note on what was not checked matters more than brevity
+                return writer.isComplete()
+                        ? Optional.of(writer.write(ending(page, List.of())).text())
+                        : Optional.empty();
             });
             if (brief.isPresent()) {
                 return brief.get();

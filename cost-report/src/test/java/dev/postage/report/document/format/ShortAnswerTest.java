@@ -136,6 +136,16 @@ final class ShortAnswerTest {
     }
 
     @Test
+    void dropsNoNoteToKeepAPassShort() throws Exception {
+        List<String> notes = IntStream.range(0, 4)
+                .mapToObj(test -> "NOT CHECKED: test " + test + " fails." + " It says so at length.".repeat(6))
+                .toList();
+
+        assertThat(TerminalReport.render(report(false).of(new Upgrade(List.of(), notes)), false))
+                .contains("test 0 fails", "test 3 fails");
+    }
+
+    @Test
     void givesTheSameAdviceOnce() throws Exception {
         for (int line = 1; line <= 5; line++) {
             advice = List.of(new ChangedMethod.Remedy("regex", line, "Compiles a pattern.", "Keep it."));
