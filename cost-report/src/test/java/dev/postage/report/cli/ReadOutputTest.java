@@ -116,7 +116,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .out();
 
         assertThat(table)
-                .hasSizeLessThan(5_000)
+                .hasLineCount(32)
                 .contains("test2999", "and 2,963 more")
                 .doesNotContain("test0");
         assertThat(text("x.md")).contains("test2999").hasSizeLessThan(MarkdownReport.MOST_BYTES);
