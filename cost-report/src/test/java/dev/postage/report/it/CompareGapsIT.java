@@ -31,4 +31,19 @@ final class CompareGapsIT {
                 .flatMap(suite -> suite.checked().gapRules())
                 .containsExactlyInAnyOrder("nothing checked", "required", "unchecked hot method");
     }
+
+    @Test
+    void saysSoIfTheBuildRunsNoTests(@TempDir Path folder) throws Exception {
+        ShopProject shop = new ShopProject(folder);
+        shop.build(/* maven= */ true, "");
+        shop.sh("mkdir app && mv pom.xml app");
+        shop.till("app", ShopProject.FEW);
+        shop.commit();
+        shop.till("app", ShopProject.MANY);
+
+        CommandLineRun run = shop.compareIn("app").ends(1);
+
+        assertThat(run.err()).containsIgnoringWhitespaces("build ran no tests");
+        assertThat(run.out()).doesNotContain("Passed");
+    }
 }
