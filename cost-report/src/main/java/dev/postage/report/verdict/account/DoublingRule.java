@@ -32,6 +32,11 @@ public final class DoublingRule {
     /** A method whose price moves by less is merely called more often. */
     private static final double SAME_PRICE = 0.1;
 
+    /** The shared locks of a call from which their number varies: two runs of one FreeMarker template had 29 and 33. */
+    private static final int MANY_SHARED_LOCKS = 20;
+
+    private static final int LOCK_NOISE_PERCENT = 25;
+
     public static final Rule<Growth> RULE = new Rule<>(
             "doubled method",
             "A changed method gets a notice, and fails with `--strict`, if it costs " + FACTOR
@@ -41,21 +46,30 @@ public final class DoublingRule {
                     && !it.rule().isDueToCallee(it.method(), it.metric())
                     && !it.rule().isUpstream(it.method(), it.metric()));
 
+    public static final Rule<Locking> MANY_LOCKS = new Rule<>(
+            "many locks",
+            "If a call already took " + MANY_SHARED_LOCKS + " shared locks, up to " + LOCK_NOISE_PERCENT
+                    + " % more are not a new lock.",
+            it -> perCall(it.before(), InclusiveCost.SHARED_LOCKS) >= MANY_SHARED_LOCKS
+                    && 100 * it.added(InclusiveCost.SHARED_LOCKS)
+                            <= LOCK_NOISE_PERCENT * perCall(it.before(), InclusiveCost.SHARED_LOCKS));
+
     public static final Rule<Locking> NEW_LOCK = new Rule<>(
             "new lock",
             "A changed method gets a notice, and fails with `--strict`, if at least every other call takes one more"
                     + " shared lock.",
-            it -> it.addsFor(InclusiveCost.SHARED_LOCKS) && it.addsFor(InclusiveCost.LOCKS));
+            it -> it.addsFor(InclusiveCost.SHARED_LOCKS)
+                    && it.addsFor(InclusiveCost.LOCKS)
+                    && !MANY_LOCKS.appliesTo(it));
 
     /** The costs of a method on both sides. Which call finds a lock shared depends on the order of tests. */
     public record Locking(MethodCost before, MethodCost after) {
         private boolean addsFor(String event) {
-            return before.calls() > 0
-                    && after.calls() > 0
-                    && Shares.accountsFor(
-                            (double) after.total().extra(event) / after.calls()
-                                    - (double) before.total().extra(event) / before.calls(),
-                            1);
+            return before.calls() > 0 && after.calls() > 0 && Shares.accountsFor(added(event), 1);
+        }
+
+        private double added(String event) {
+            return perCall(after, event) - perCall(before, event);
         }
     }
 
@@ -189,6 +203,10 @@ public final class DoublingRule {
 
     private long growth(MethodKey method, MetricId metric) {
         return metric.of(work.growth(method));
+    }
+
+    private static double perCall(MethodCost cost, String event) {
+        return (double) cost.total().extra(event) / cost.calls();
     }
 
     private static boolean isMostOf(long part, long whole) {

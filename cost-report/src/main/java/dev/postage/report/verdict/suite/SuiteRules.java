@@ -28,6 +28,7 @@ public final class SuiteRules {
                     QueryRules.LOST_CONDITION,
                     DoublingRule.RULE,
                     DoublingRule.NEW_LOCK,
+                    DoublingRule.MANY_LOCKS,
                     BackgroundRule.RULE,
                     OutsideGrowth.BACKGROUND_TOTAL));
 
