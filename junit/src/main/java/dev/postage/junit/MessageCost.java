@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * cycle and its extensions. Only the body is counted there, or what {@link #inside} or {@link #requests} names. The numbers are the same on
  * every machine.
  *
- * <p>A limit is a number, such as {@code "12"}, or growth against the baseline, such as {@code "+2%"}. A test with a limit on growth,
- * or with no limit at all, also has the default limits of its baseline: 5 % more instructions unless the estimated time clearly
+ * <p>A limit is a number, such as {@code "12"}, or growth against the baseline, such as {@code "+2%"}. Every test
+ * also has the default limits of its baseline: 5 % more instructions unless the estimated time clearly
  * fell, 25 % more estimated time, no more objects, and
  * hardly more allocated bytes, retained memory, I/O, SQL statements or waiting. Its own limit on a metric's growth replaces the default.
  * Baselines are saved in {@code src/test/postage}, one file for each class; commit them.

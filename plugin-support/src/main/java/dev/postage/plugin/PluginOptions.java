@@ -36,9 +36,15 @@ public record PluginOptions(Path directory, Optional<Path> config, Optional<Stri
         return baselineFolder().resolve(baselineName() + ".txt");
     }
 
-    /** A baseline that the user named is always used, so that a missing one fails the check. */
+    /** A baseline that the user named is always used, so that a missing one stops the check. */
     boolean usesBaseline() {
-        return baseline.isPresent() || Files.isRegularFile(baselineFile());
+        return baseline.isPresent() || hasFile(baselineFolder(), ".txt");
+    }
+
+    /** Whether the folder exists, and has a file with this ending. */
+    static boolean hasFile(Path folder, String ending) {
+        String[] names = folder.toFile().list((parent, name) -> name.endsWith(ending));
+        return names != null && names.length > 0;
     }
 
     /**

@@ -32,16 +32,15 @@ public record ScenarioCommands(
     public CommandResult check(Path results, String saveCommand) throws PostageException {
         if (!options.hasScenarios()) {
             if (options.usesBaseline()) {
-                warn("Baseline " + options.baselineName() + " is not checked, because this module has no postage.yaml."
+                warn("No baseline is checked, because this module has no postage.yaml."
                         + " Tests with @MessageCost use their own baselines in src/test/postage.");
             }
             return CommandResult.PASSED;
         }
         List<String> arguments = new ArrayList<>(
                 List.of("--json", create(results).resolve("scenarios.json").toString()));
-        if (options.usesBaseline()) {
-            arguments.addAll(List.of("--baseline", options.baselineName()));
-        } else {
+        options.baseline().ifPresent(name -> arguments.addAll(List.of("--baseline", name)));
+        if (!options.usesBaseline()) {
             warn("No baseline found, so growth is not checked. Save one with " + saveCommand);
         }
         CommandResult result = measure("check", arguments, PostageCommand.NO_JOB_SUMMARY);

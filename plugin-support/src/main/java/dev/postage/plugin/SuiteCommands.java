@@ -30,9 +30,8 @@ public record SuiteCommands(PostageCommand command, SuiteOptions options, List<C
     public CommandResult check(Path results, String saveCommand) throws PostageException {
         List<String> arguments = new ArrayList<>(List.of(
                 "--json", ScenarioCommands.create(results).resolve(RESULT).toString()));
-        if (options.usesBaseline()) {
-            arguments.addAll(List.of("--baseline", options.baselineName()));
-        } else {
+        options.baseline().ifPresent(name -> arguments.addAll(List.of("--baseline", name)));
+        if (!options.usesBaseline()) {
             command.log()
                     .warning()
                     .accept("No baseline found for the tests, so growth is not checked. Save one with " + saveCommand);

@@ -1,6 +1,5 @@
 package dev.postage.plugin;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,7 @@ public record SuiteOptions(
 
     /** A baseline that the user named is always used, so that a missing one fails the check. */
     boolean usesBaseline() {
-        return baseline.isPresent() || Files.isRegularFile(directory.resolve("baselines/" + baselineName() + ".tests"));
+        return baseline.isPresent() || PluginOptions.hasFile(directory.resolve("baselines"), ".tests");
     }
 
     /** The arguments that limit growth. Saving needs them, to rewrite the entries that break them. */

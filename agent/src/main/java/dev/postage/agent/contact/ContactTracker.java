@@ -3,6 +3,7 @@ package dev.postage.agent.contact;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,7 +20,11 @@ public final class ContactTracker {
 
     private static final int PORTS = 1 << 16;
 
+    /** The contacts through which a program can change what another one finds. */
+    public static final List<String> OUTGOING = List.of("connect", "listen", "process", "write", "native");
+
     private final ContactLog log;
+    private final boolean isolated;
     private final Calendar calendar;
     private final ClassLoader platformLoader = ClassLoader.getPlatformClassLoader();
     private final ProgramFiles files = new ProgramFiles();
@@ -32,7 +37,9 @@ public final class ContactTracker {
     /** Whether an event is being handled, which may itself open files by loading classes. */
     private boolean busy;
 
-    public ContactTracker(ContactLog log, Calendar calendar) {
+    /** @param isolated whether an {@link #OUTGOING} contact halts the JVM, whatever its date */
+    public ContactTracker(ContactLog log, Calendar calendar, boolean isolated) {
+        this.isolated = isolated;
         this.log = log;
         this.calendar = calendar;
     }
@@ -152,7 +159,7 @@ public final class ContactTracker {
         }
         boolean inTime = calendar.useRealDate();
         log.add(reason, detail);
-        if (!inTime) {
+        if (!inTime || (isolated && OUTGOING.contains(reason))) {
             files.logTemporary(log);
             log.add("halt", "");
             calendar.abandonFixedDate();

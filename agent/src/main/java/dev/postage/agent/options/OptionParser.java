@@ -26,7 +26,7 @@ final class OptionParser {
             "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, "
                     + "follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
                     + "scaffolding, jacoco, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
-                    + "contacts and hold";
+                    + "contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -47,6 +47,7 @@ final class OptionParser {
     private Optional<Path> dumps = Optional.empty();
     private boolean realDate;
     private Optional<Path> contacts = Optional.empty();
+    private boolean isolated;
     private Optional<Boolean> apart = Optional.empty();
     private final List<DeliveryPoint> tests = new ArrayList<>();
     private final List<String> metrics = new ArrayList<>();
@@ -136,6 +137,7 @@ final class OptionParser {
             case "clock" -> timed = OptionValues.choice(key, value, "work", "real");
             case "date" -> realDate = OptionValues.choice(key, value, "real", "auto");
             case "contacts" -> contacts = Optional.of(OptionValues.path(key, value));
+            case "isolated" -> isolated = OptionValues.choice(key, value, "on", "off");
             case "startup" -> startupJar = Optional.of(OptionValues.path(key, value));
             case "jdk" -> jdkCacheFile = Optional.of(OptionValues.path(key, value));
             default -> throw new IllegalArgumentException("option '" + key + "' is unknown: " + VALID);
@@ -190,6 +192,7 @@ final class OptionParser {
                 treeOfBackground,
                 realDate,
                 contacts,
+                isolated,
                 extraMetrics(handlers),
                 // only the JVMs that Postage starts have a default limit on it
                 pinned || requests.equals("threads") || metrics.contains(BuiltInMetric.LOCKS_INSTRUCTIONS.label()),

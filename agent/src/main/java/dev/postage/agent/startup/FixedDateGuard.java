@@ -43,9 +43,9 @@ public final class FixedDateGuard implements ContactTracker.Calendar {
         }
         FixedDateGuard world = new FixedDateGuard(halt);
         // load the classes now: a real event may come from a thread that is in the middle of loading one
-        ContactTracker trial = new ContactTracker(new ContactLog(Optional.empty()), world);
+        ContactTracker trial = new ContactTracker(new ContactLog(Optional.empty()), world, false);
         trial.report(ContactEvent.OPENS_FILE, Path.of("trial"), 0);
-        return Optional.of(new ContactTracker(new ContactLog(options.contacts()), world));
+        return Optional.of(new ContactTracker(new ContactLog(options.contacts()), world, options.isolated()));
     }
 
     /** To be called just before the program starts. */

@@ -29,7 +29,8 @@ public record BaselineFile(String name, boolean exists, SortedMap<String, Record
         return new BaselineFile(name, true, scenarios);
     }
 
-    static BaselineFile missing(String name) {
+    /** Stands for a file that does not exist. */
+    public static BaselineFile missing(String name) {
         return new BaselineFile(name, false, new TreeMap<>());
     }
 

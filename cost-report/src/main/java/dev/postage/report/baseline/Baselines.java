@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  * {@link DetailFiles} keeps the rest for comparisons on the same machine.
  */
 public final class Baselines {
+    /** The baseline that is saved and used if the user names none. */
+    public static final String USUAL_NAME = "main";
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
 
     private final Path folder;
@@ -118,17 +122,47 @@ public final class Baselines {
      * @throws IOException if the folder cannot be listed
      */
     public List<String> names() throws IOException {
+        return names(".txt");
+    }
+
+    /**
+     * The same for the baselines of test suites.
+     *
+     * @throws IOException if the folder cannot be listed
+     */
+    public List<String> suiteNames() throws IOException {
+        return names(".tests");
+    }
+
+    private List<String> names(String ending) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".txt"))
-                    .map(name -> name.replaceFirst("\\.txt$", ""))
+                    .filter(name -> name.endsWith(ending))
+                    .map(name -> name.substring(0, name.length() - ending.length()))
                     .filter(Baselines::isName)
                     .sorted()
                     .toList();
         }
+    }
+
+    /**
+     * The names of the baselines that have an entry for one of these scenarios or services, sorted.
+     *
+     * @throws IOException if one cannot be read
+     */
+    public List<String> namesWith(List<String> scenarios) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String name : names()) {
+            BaselineFile file = read(name);
+            if (scenarios.stream().anyMatch(file.scenarios()::containsKey)
+                    || file.serviceRows().stream().anyMatch(row -> scenarios.contains(row.service()))) {
+                found.add(name);
+            }
+        }
+        return found;
     }
 
     /**

@@ -44,6 +44,7 @@ final class PackageSummary {
             Fingerprint.PACKAGES,
             Fingerprint.EXPECT,
             PlatformChange.PROGRAM_DIGEST,
+            PlatformChange.ARGUMENTS_DIGEST,
             Observations.DATE,
             Observations.SOCKET_OPTIONS,
             Observations.AWAITED_ANSWERS,

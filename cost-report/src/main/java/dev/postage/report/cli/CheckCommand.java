@@ -1,6 +1,5 @@
 package dev.postage.report.cli;
 
-import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cli.options.ConfigOptions;
 import dev.postage.report.cli.options.JvmOptions;
 import dev.postage.report.cli.options.ReportOptions;
@@ -8,7 +7,6 @@ import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.WrittenReport;
 import dev.postage.report.config.Configuration;
 import dev.postage.report.config.ConfigurationException;
-import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
@@ -30,8 +28,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  postage check",
             "  postage check --save-baseline main",
-            "  postage check --baseline main",
-            "  postage check --baseline main --limit 'raw:instructions<=+0.2%%'",
+            "  postage check --baseline release",
+            "  postage check --limit 'raw:instructions<=+0.2%%'",
             "  postage check 2000 --scenario 'raw*' --broker rabbitmq",
             "  postage check --json result.json"
         })
@@ -86,14 +84,8 @@ final class CheckCommand extends LaunchingCommand {
             throws ConfigurationException, LaunchException, IOException, InterruptedException {
         Configuration configuration = source.configuration(console, example);
         ScenarioSelection selection = ScenarioSelection.all(configuration).matching(scenarios);
-        Baselines baselines = Baselines.nextTo(configuration.file());
         return reporting
-                .gate(
-                        jvmOptions.session(console, cleanup),
-                        baselines,
-                        selection.scenarios().stream()
-                                .map(ConfiguredScenario::plan)
-                                .toList())
+                .gate(jvmOptions.session(console, cleanup), selection)
                 .measure(selection, messages, jobs, source.broker());
     }
 }

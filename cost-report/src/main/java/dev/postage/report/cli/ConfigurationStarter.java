@@ -1,7 +1,9 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.baseline.Baselines;
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.DocumentWriter;
+import dev.postage.report.cli.session.ReportWriter;
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.config.selection.Benchmarks;
@@ -16,6 +18,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.StartScript;
 import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.launch.jmh.BenchmarkSuite;
+import dev.postage.report.measure.LineRun;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
@@ -30,8 +33,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Measures a program, prints the result, and writes a configuration whose limits the program meets. */
+/** Measures a program, prints the result, and writes a first baseline and a configuration whose limits the program meets. */
 public final class ConfigurationStarter {
     private static final String FILE = "postage.yaml";
 
@@ -47,7 +51,7 @@ public final class ConfigurationStarter {
     }
 
     /**
-     * Writes {@code postage.yaml} to the working directory, unless the numbers are not exact.
+     * Writes {@code postage.yaml} and its baseline to the working directory, unless the numbers are not exact.
      *
      * @param force whether an existing file is replaced
      * @return the exit code
@@ -57,12 +61,15 @@ public final class ConfigurationStarter {
     public int write(ScenarioPlan plan, MessageCount messages, boolean force)
             throws LaunchException, IOException, InterruptedException {
         Path file = target(plan, force);
+        Baselines baselines = Baselines.nextTo(file);
+        baselines.requireWritable(Baselines.USUAL_NAME);
         long begin = System.nanoTime();
         Report report = measure(plan, messages);
         Duration each = Duration.ofNanos((System.nanoTime() - begin)
                 / 4
                 / (plan.isService() ? 1 : report.results().size()));
-        new DocumentWriter(console, false).print(ReportDocument.of(report), false);
+        DocumentWriter writer = new DocumentWriter(console, false);
+        writer.print(ReportDocument.of(report), false);
         if (!report.results().stream()
                 .allMatch(result -> result instanceof Judged judged && judged.verdict() instanceof Verdict.Pass)) {
             console.note(
@@ -75,7 +82,10 @@ public final class ConfigurationStarter {
                 session.settings().clock(),
                 report.judged().stream().map(Judged::cost).toList());
         OutputFile.write(file, starter.text(each.compareTo(SLOW) > 0 && !plan.isService()));
-        console.err().println("Wrote " + FILE + ". Run 'postage check' to check its limits.");
+        new ReportWriter(writer, baselines, Optional.empty(), false, List.of())
+                .save(report, Baselines.USUAL_NAME, Set.of());
+        console.err()
+                .println("Wrote " + FILE + ". Commit it with the baseline, and run 'postage check' after a change.");
         List<String> variables = starter.variables();
         if (!variables.isEmpty()) {
             console.say("Values that could be secrets were left out. First export " + String.join(", ", variables)
@@ -85,9 +95,12 @@ public final class ConfigurationStarter {
     }
 
     private Report measure(ScenarioPlan plan, MessageCount messages) throws LaunchException, InterruptedException {
-        RunSeries series = new RunSeries(messages.deliveries(), false, 1);
+        RunSeries series = new RunSeries(messages.deliveries(), false, 1)
+                .withConfirmation()
+                .withLines(LineRun.ALWAYS);
         if (!BenchmarkSuite.isStartedBy(plan.program())) {
-            return session.report(session.engine(), Request.unjudged(session.timed(plan), series), messages, () -> {});
+            ScenarioPlan named = session.timed(plan).called(StarterConfiguration.scenarioName(plan));
+            return session.report(session.engine(), Request.unjudged(named, series), messages, () -> {});
         }
         ScenarioSelection cases =
                 Benchmarks.selection(Benchmarks.cases(session.timed(plan), console::note), Expectation.OPEN);

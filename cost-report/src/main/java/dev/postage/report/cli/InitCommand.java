@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
 /** {@code postage init}: writes a program's first configuration. */
 @Command(
         name = "init",
-        description = "Measures a program and writes a postage.yaml for it, with limits that pass today and fail if a"
-                + " message allocates one more object.",
+        description =
+                "Measures a program, and writes a postage.yaml and a first baseline for it. Their limits pass today,"
+                        + " and fail if a message allocates one more object.",
         customSynopsis = "postage init [OPTIONS] -- PROGRAM",
         footer = {
             "  postage init -- -cp target/classes com.example.Import {n}",

@@ -1,5 +1,7 @@
 package dev.postage.report.cli;
 
+import dev.postage.report.baseline.Baselines;
+import dev.postage.report.cli.options.BaselineOptions;
 import dev.postage.report.cli.options.MetricIdConverter;
 import dev.postage.report.cli.options.VerboseOption;
 import dev.postage.report.cli.session.Console;
@@ -18,6 +20,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.SuiteLineCosts;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.section.table.Verbosity;
+import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.SourceFiles;
 import dev.postage.report.measure.WasteSearch;
@@ -94,12 +97,8 @@ final class ReadCommand implements Callable<Integer> {
             })
     private List<String> limits = new ArrayList<>();
 
-    @Option(
-            names = "--baseline",
-            paramLabel = "NAME",
-            description =
-                    "Compare with this baseline. A test that ran changed code fails if it costs much more, or makes more SQL or HTTP calls. Smaller growth gets a notice.")
-    private Optional<String> baseline = Optional.empty();
+    @Mixin
+    private BaselineOptions baselineOptions = new BaselineOptions();
 
     @Option(
             names = "--save-baseline",
@@ -165,7 +164,7 @@ final class ReadCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws LimitException, IOException {
+    public Integer call() throws LaunchException, LimitException, IOException {
         try {
             return read();
         } catch (NoTestsException e) {
@@ -177,19 +176,18 @@ final class ReadCommand implements Callable<Integer> {
         }
     }
 
-    private int read() throws LimitException, IOException {
+    private int read() throws LaunchException, LimitException, IOException {
         requireNoTime();
         Optional<SuiteFlame> graph = flame.isPresent()
                 ? Optional.of(new SuiteFlame(console.directory().resolve(flame.get()), metric))
                 : Optional.empty();
         DocumentWriter writer = verbose.writer(console).to(Format.JSON, json).to(Format.MARKDOWN, markdown);
         writer.requireWritable();
-        SuiteGate gate = new SuiteGate(
-                console.directory(),
-                limits,
-                baseline.map(Requests::baselineName),
-                savedBaseline.map(Requests::baselineName),
-                strict);
+        Baselines saved = new Baselines(console.directory().resolve("baselines"));
+        Optional<String> baseline =
+                baselineOptions.choose(savedBaseline.isPresent() ? List.of() : saved.suiteNames(), console);
+        SuiteGate gate =
+                new SuiteGate(console.directory(), limits, baseline, savedBaseline.map(Requests::baselineName), strict);
         gate.requireWritable();
         Result result = check(gate, graph);
         writer.print(result.report(), all);
@@ -222,8 +220,9 @@ final class ReadCommand implements Callable<Integer> {
                     suite,
                     rerun.isEmpty() ? Optional.empty() : Optional.of(SuiteReader.read(console.directory(), rerun)));
         }
-        if (baseline.isPresent() && judged.baseline().isEmpty()) {
-            console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");
+        if (gate.baseline().isPresent() && judged.baseline().isEmpty()) {
+            console.note("growth was NOT CHECKED, because baseline "
+                    + gate.baseline().get() + " does not exist yet");
         }
         SuiteLineSearch search = new SuiteLineSearch(
                 new WasteSearch(new ClassFiles(List.of()), new SourceFiles(console.directory(), console.environment())),

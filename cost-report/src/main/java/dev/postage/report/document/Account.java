@@ -67,7 +67,8 @@ public record Account(ReportDocument report) {
                 changedLibraries,
                 checkedNothing(),
                 uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()),
-                Finding.in(report).stream().anyMatch(Finding::lacksCheck));
+                Finding.in(report).stream().anyMatch(Finding::lacksCheck),
+                !benchmarksOverBudget().isEmpty());
         List<String> rules = policy.overruling(report.outcome());
         Optional<ExitCode> code = policy.overrule(report.outcome());
         List<TestSuite> suites = report.suites().stream()

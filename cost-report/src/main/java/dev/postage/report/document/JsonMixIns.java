@@ -268,6 +268,7 @@ final class JsonMixIns {
         @JsonSubTypes.Type(name = "other-unit", value = Obstacle.OtherUnit.class),
         @JsonSubTypes.Type(name = "other-threads", value = Obstacle.OtherThreads.class),
         @JsonSubTypes.Type(name = "later-work", value = Obstacle.LaterWork.class),
+        @JsonSubTypes.Type(name = "stored-state", value = Obstacle.StoredState.class),
         @JsonSubTypes.Type(name = "other-messages", value = Obstacle.OtherMessages.class),
         @JsonSubTypes.Type(name = "unmeasured-metric", value = Obstacle.UnmeasuredMetric.class)
     })

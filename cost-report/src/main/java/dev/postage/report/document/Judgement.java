@@ -78,8 +78,7 @@ public record Judgement(
             return switch (this) {
                 case PASS, IMPROVED -> ExitCode.WITHIN_LIMITS;
                 case BREACH -> ExitCode.LIMIT_BREACHED;
-                case NOT_COMPARABLE, NOT_EXACT -> ExitCode.NOT_COMPARABLE;
-                case NO_BASELINE -> ExitCode.FAILED;
+                case NOT_COMPARABLE, NOT_EXACT, NO_BASELINE -> ExitCode.NOT_COMPARABLE;
             };
         }
     }

@@ -1,6 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
@@ -9,10 +10,13 @@ import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.LaunchFailures;
 import dev.postage.report.launch.Program;
+import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.classpath.ClassFiles;
 import dev.postage.report.launch.classpath.UncountedCalls;
+import dev.postage.report.measure.runner.RunObservations;
 import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.runs.FailureKind;
+import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -51,7 +55,9 @@ record ScenarioMeasurement(
             RunStrategy strategy = strategies.withRetries(runs -> judged(List.of(runs), sizes));
             List<RunSet> measurements = execute(strategy, made);
             Optional<ScenarioResult> spinning = failureIfSpinning(measurements);
-            return spinning.isPresent() ? spinning.get() : judgedWithRetainedMemory(measurements, sizes);
+            return spinning.isPresent()
+                    ? spinning.get()
+                    : judgedWithRetainedMemory(withStoredState(measurements, made), sizes);
         } catch (LaunchException e) {
             listener.failed(name, e.lastLines());
             return new Failed(name, e.getMessage(), LaunchFailures.kindOf(e));
@@ -64,11 +70,12 @@ record ScenarioMeasurement(
     Optional<ScenarioResult> resultIfExact() throws InterruptedException {
         try {
             Strategies strategies = strategies();
-            List<RunSet> measurements = execute(strategies.withoutRetries(), new ArrayList<>());
+            List<Run> made = new ArrayList<>();
+            List<RunSet> measurements = execute(strategies.withoutRetries(), made);
             Optional<ScenarioResult> spinning = failureIfSpinning(measurements);
             return spinning.isPresent()
                     ? spinning
-                    : ifExact(strategies, measurements).map(ScenarioResult.class::cast);
+                    : ifExact(strategies, withStoredState(measurements, made)).map(ScenarioResult.class::cast);
         } catch (LaunchException | RunException e) {
             return Optional.empty();
         }
@@ -99,6 +106,23 @@ record ScenarioMeasurement(
         }
         return reason.map(
                 why -> new Failed(name, new BenchmarkCase(planned.plan()).cannotBeCounted(why), FailureKind.SPINNING));
+    }
+
+    /** Notes in the runs' fingerprints if they have found what earlier ones stored. */
+    private List<RunSet> withStoredState(List<RunSet> measurements, List<Run> made)
+            throws LaunchException, InterruptedException {
+        ScenarioPlan plan = planned.plan();
+        ScenarioPlan random = plan.running(plan.program().withOptions(List.of(RunObservations.FRESH_SEEDS)));
+        Optional<MetricType> metric = new StoredState(made)
+                .find(
+                        new NotifyingRunner(runner, plan, listener)::trial,
+                        new NotifyingRunner(runner, random, listener)::trial);
+        if (metric.isEmpty()) {
+            return measurements;
+        }
+        return measurements.stream()
+                .map(runs -> runs.observing(Observations.STORED, metric.get().key()))
+                .toList();
     }
 
     private Strategies strategies() throws LaunchException, InterruptedException {

@@ -16,9 +16,9 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Decides which scenarios of a request run in parallel. Unless they are known to be independent, a parallel result is
- * accepted only if it is exact, because programs that interfere with each other fail or count differently in each JVM.
- * The other scenarios are then measured one at a time.
+ * Decides which scenarios of a request run in parallel. Unless they are known to be independent, a program is
+ * stopped before it writes a file or uses a port, and its result is accepted only if it is exact. The other scenarios are
+ * then measured one at a time.
  */
 final class Scheduler {
     private final Request request;
@@ -55,18 +55,20 @@ final class Scheduler {
         if (!tentative) {
             return each(request.independent() ? runners : runners.subList(0, 1), this::once);
         }
+        runners.forEach(runner -> runner.isolate(true));
         List<Optional<ScenarioResult>> tried = each(runners, this::inParallel);
+        runners.forEach(runner -> runner.isolate(false));
         return each(
                 runners.subList(0, 1),
                 (runner, index) ->
                         tried.get(index).isPresent() ? tried.get(index).get() : alone(runner, index));
     }
 
-    /** Numbers that vary anyway show no disturbance, and a program that names its own queues may take another's messages. */
+    /** Numbers that vary anyway show no disturbance, and a program with a broker uses a port. */
     private static boolean mayShare(PlannedScenario planned) {
         ScenarioPlan plan = planned.plan();
         return planned.scenario().expectation() != Expectation.VARIES
-                && (plan.needsQueue() || !plan.needsBroker())
+                && !plan.needsBroker()
                 && BenchmarkCase.obstacle(plan).isEmpty();
     }
 

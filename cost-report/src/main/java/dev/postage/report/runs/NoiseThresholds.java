@@ -146,10 +146,7 @@ public final class NoiseThresholds {
     /** How much it may add to any metric of a message, such as the objects of one that allocated none. */
     public static final int PLATFORM_FLOOR = 2;
 
-    /** How much it may add if other code was edited, which can pass more data to the unchanged code. Observed: a request to the JDK's HTTP server costs 10 % more in 17.0.18 than in 17.0.15. */
-    public static final int EDITED_PLATFORM_PERCENT = 25;
-
-    /** How much more another operating system may add then. Observed: building a path differs by 121 % between Linux and Windows. */
+    /** How much another operating system may add to edited code that calls it. Observed: building a path differs by 121 % between Linux and Windows. */
     public static final int OTHER_SYSTEM_PERCENT = 300;
 
     /** The proportions of work that allocates freely. */

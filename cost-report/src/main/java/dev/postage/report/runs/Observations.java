@@ -36,6 +36,9 @@ public final class Observations {
      */
     public static final String RANDOM = Fingerprint.PROGRAM + "random";
 
+    /** The label of a metric which shows that the runs found what earlier ones had stored. Absent if none does. */
+    public static final String STORED = Fingerprint.PROGRAM + "stored";
+
     /** How many followed tasks had not run when the program ended. Absent if there were none. */
     public static final String PENDING_TASKS = Fingerprint.PROGRAM + "pendingTasks";
 
@@ -64,6 +67,7 @@ public final class Observations {
             SOCKET_OPTIONS,
             DATE,
             RANDOM,
+            STORED,
             PENDING_TASKS,
             LIBRARY_WARNINGS,
             AWAITED_ANSWERS,

@@ -21,6 +21,9 @@ public record PlatformChange(Fingerprint before, Fingerprint now) {
     /** Name of the entry for a digest of the class path. A resource may hold a password, so it is too short to confirm a guess. */
     public static final String PROGRAM_DIGEST = Fingerprint.PROGRAM + "digest";
 
+    /** Name of the entry for a digest of the program's harmless arguments, such as sizes. Older files lack it. */
+    public static final String ARGUMENTS_DIGEST = Fingerprint.PROGRAM + "arguments";
+
     /** The names of the entries that identify a platform. */
     public static final List<String> ENTRIES =
             List.of(SYSTEM, "os.arch", "java.vendor", "java.vm.name", Fingerprint.JAVA_VERSION);
@@ -63,9 +66,11 @@ public record PlatformChange(Fingerprint before, Fingerprint now) {
                 part.matcher(difference.now().orElse("")).replaceFirst(""));
     }
 
-    /** Whether both had the same classes, resources and libraries. */
+    /** Whether both had the same classes, resources, libraries and arguments. */
     public boolean hasSameProgram() {
-        return before.entries().containsKey(PROGRAM_DIGEST) && hasSame(PROGRAM_DIGEST);
+        return before.entries().containsKey(PROGRAM_DIGEST)
+                && hasSame(PROGRAM_DIGEST)
+                && (!before.entries().containsKey(ARGUMENTS_DIGEST) || hasSame(ARGUMENTS_DIGEST));
     }
 
     /**

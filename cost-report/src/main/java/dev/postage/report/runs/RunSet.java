@@ -4,6 +4,7 @@ import dev.postage.agent.counts.Handovers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -177,6 +178,14 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
                 controls,
                 Stream.concat(disturbed.stream(), Stream.of(left)).toList(),
                 oneJvm);
+    }
+
+    /** This set with one of the {@link Observations} in its fingerprint. */
+    public RunSet observing(String name, String value) {
+        List<Run> noted = runs.stream()
+                .map(run -> run.withFingerprint(Map.of(name, value)))
+                .toList();
+        return new RunSet(noted, further, controls, disturbed, oneJvm);
     }
 
     /** The largest run and its controls, in the order in which they were made. */

@@ -14,6 +14,7 @@ import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.runs.UncountedReach;
@@ -45,6 +46,10 @@ final class ComparabilityCheck {
                 .flatMap(before -> otherThreads(cost))
                 .ifPresent(obstacles::add);
         laterWork(cost).ifPresent(obstacles::add);
+        String stored = cost.runs().fingerprint().entries().get(Observations.STORED);
+        if (stored != null) {
+            obstacles.add(new Verdict.Obstacle.StoredState(stored));
+        }
         recorded.ifPresent(before -> addDifferences(before, cost, obstacles));
         limits.stream()
                 .flatMap(limit ->

@@ -1,5 +1,6 @@
 package dev.postage.report.verdict;
 
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.EntryRules;
 import dev.postage.report.baseline.PooledLocks;
 import dev.postage.report.baseline.Recorded;
@@ -11,9 +12,12 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.verdict.noise.LockLimits;
 import dev.postage.report.verdict.noise.SocketLimits;
+import dev.postage.report.verdict.noise.WaitLimits;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,18 +30,39 @@ final class DefaultLimits {
 
     private DefaultLimits() {}
 
-    /** The default limits of an entry that can be applied to a cost. */
+    /** The default limits of an entry that apply to a cost. */
     static List<Limit> applicable(Recorded baseline, Cost cost) {
         List<MetricId> shared = cost.figures().metricsSharedWith(baseline.figures());
         Recorded now = Recorded.of(cost);
+        List<DefaultLimit> limits = new ArrayList<>();
+        for (DefaultLimit limit : baseline.defaultLimits()) {
+            MetricId metric = limit.metric();
+            if (metric.type().isBuiltIn() && !shared.contains(metric)) {
+                if (wasLost(metric, baseline, cost)) {
+                    limits.add(limit);
+                }
+            } else if (WaitLimits.grewRepeatably(metric, baseline, cost)) {
+                limits.add(WaitLimits.strict(metric));
+            } else if (isReliable(metric, baseline, now)) {
+                limits.add(limit);
+            }
+        }
+        return Limit.of(limits);
+    }
+
+    /** Whether the change has made a metric uncountable. Its limit then stays, and cannot be checked. */
+    private static boolean wasLost(MetricId metric, Recorded baseline, Cost cost) {
+        return baseline.figures().metrics().contains(metric)
+                && cost.uncountedMetrics().containsKey(metric.label())
+                && PlatformChange.between(baseline.fingerprint(), cost.runs().fingerprint())
+                        .isEmpty();
+    }
+
+    private static boolean isReliable(MetricId metric, Recorded before, Recorded now) {
         // one long timeout of an idle thread would otherwise look like a delay of every message
-        boolean waits = now.waitsRegularly();
-        return Limit.of(baseline.defaultLimits().stream()
-                .filter(limit -> !limit.metric().type().isBuiltIn() || shared.contains(limit.metric()))
-                .filter(limit -> waits || limit.metric().type() != MetricType.WAIT_MICROS)
-                .filter(limit -> LockLimits.apply(limit.metric(), baseline, now))
-                .filter(limit -> SocketLimits.apply(limit.metric(), baseline, now))
-                .toList());
+        return (metric.type() != MetricType.WAIT_MICROS || now.waitsRegularly())
+                && LockLimits.apply(metric, before, now)
+                && SocketLimits.apply(metric, before, now);
     }
 
     /** Whether this class checks the limit. The defaults on instructions and objects are as strict as a user's limits. */

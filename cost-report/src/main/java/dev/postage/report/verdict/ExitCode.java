@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 public enum ExitCode {
     /** All limits are met. */
     WITHIN_LIMITS(0),
-    /** A broker, a scenario or the agent failed, or a baseline is missing. */
+    /** A broker, a scenario or the agent failed. */
     FAILED(1),
     /** The command line or the configuration is invalid. */
     WRONG_USAGE(2),
     /** A limit is broken. */
     LIMIT_BREACHED(3),
-    /** The counts are not comparable or not exact. */
+    /** A limit could not be checked: the counts are not comparable or not exact, or a baseline is missing. */
     NOT_COMPARABLE(4),
     /** With {@code --ratchet}: a cost fell and none grew. */
     IMPROVED(5);
@@ -31,8 +31,8 @@ public enum ExitCode {
     }
 
     /**
-     * The exit code of a report. A failure takes precedence, then a broken limit, then counts that cannot be compared,
-     * then a missing baseline.
+     * The exit code of a report. A failure takes precedence, then a broken limit, then one that could not be
+     * checked.
      *
      * @param results every scenario's result
      * @param ratchet whether improvements have their own exit code
@@ -46,7 +46,7 @@ public enum ExitCode {
         return code == IMPROVED && !ratchet ? WITHIN_LIMITS : code;
     }
 
-    /** The most severe of several verdicts' exit codes. {@link #FAILED} stands for a missing baseline here. */
+    /** The most severe of several verdicts' exit codes.  */
     public static ExitCode mostSevere(Collection<ExitCode> codes) {
         return Stream.of(LIMIT_BREACHED, NOT_COMPARABLE, FAILED, IMPROVED)
                 .filter(codes::contains)
@@ -60,11 +60,9 @@ public enum ExitCode {
         }
         if (verdict instanceof Verdict.NotComparable
                 || verdict instanceof Verdict.NotExact
-                || verdict instanceof Verdict.Undecided) {
+                || verdict instanceof Verdict.Undecided
+                || verdict instanceof Verdict.NoBaseline) {
             return NOT_COMPARABLE;
-        }
-        if (verdict instanceof Verdict.NoBaseline) {
-            return FAILED;
         }
         return verdict instanceof Verdict.Improved ? IMPROVED : WITHIN_LIMITS;
     }

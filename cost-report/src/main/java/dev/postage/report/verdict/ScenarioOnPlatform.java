@@ -93,8 +93,7 @@ public final class ScenarioOnPlatform {
         boolean whole = MetricId.standard().stream().allMatch(metric -> metric.of(explained) == metric.of(unchanged));
         return new Share(
                 explained,
-                rule.mayHaveAdded(jdk.minus(unchanged), doubtful)
-                        .plus(lines.edited() && !rule.otherSystem() ? Counts.ZERO : onlyIfUnedited(unchanged)),
+                rule.mayHaveAdded(jdk.minus(unchanged), doubtful).plus(onlyIfUnedited(unchanged)),
                 rule.mayHaveSaved(jdk.minus(unchanged), doubtful),
                 whole && explained.instructions() != 0 ? lines.lines() : before.lines());
     }

@@ -37,7 +37,12 @@ public final class SuggestedLimits {
      * @param atMost the value
      * @param tight whether the limit equals the measured value
      */
-    public record Start(MetricId metric, BigDecimal atMost, boolean tight) {}
+    public record Start(MetricId metric, BigDecimal atMost, boolean tight) {
+        /** Rounds the value up to what a person would write. */
+        public Start {
+            atMost = atMost.setScale(2, RoundingMode.CEILING).stripTrailingZeros();
+        }
+    }
 
     /**
      * The suggestions, starting with objects. There are none for a negative cost or a built-in metric that is zero, and
@@ -92,9 +97,7 @@ public final class SuggestedLimits {
         Allowance allowed = DefaultLimits.allowance(usual, today, today);
         return new Start(
                 usual.measure().id(),
-                allowed.total()
-                        .divide(BigDecimal.valueOf(allowed.messages()), THREE_DIGITS)
-                        .stripTrailingZeros(),
+                allowed.total().divide(BigDecimal.valueOf(allowed.messages()), THREE_DIGITS),
                 false);
     }
 
@@ -103,7 +106,7 @@ public final class SuggestedLimits {
         BigDecimal highest = value(cost.highest(measure), 3);
         BigDecimal width = highest.subtract(value(cost.lowest(measure), 3));
         if (cost.exact()) {
-            return new Start(Metric.BLOCKS, highest.stripTrailingZeros(), true);
+            return new Start(Metric.BLOCKS, highest, true);
         }
         return width.compareTo(HALF.movePointLeft(1)) <= 0
                 ? new Start(Metric.BLOCKS, value(cost.highest(measure), 1).add(HALF), false)

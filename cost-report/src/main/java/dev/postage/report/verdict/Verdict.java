@@ -185,6 +185,13 @@ public sealed interface Verdict {
         record LaterWork(Counts more, long messages) implements Obstacle {}
 
         /**
+         * The runs found what earlier runs had stored, so they did different work for the same messages.
+         *
+         * @param metric the label of a metric that shows it
+         */
+        record StoredState(String metric) implements Obstacle {}
+
+        /**
          * The baseline's steady cost covers a different number of messages.
          *
          * @param before the number of messages in the baseline

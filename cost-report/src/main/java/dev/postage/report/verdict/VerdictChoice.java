@@ -11,6 +11,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.PlatformChange;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +30,7 @@ record VerdictChoice(
                 .or(() -> canCheckLimits ? breach() : notComparable())
                 .or(this::notComparable)
                 .or(this::breach)
-                .or(this::obscuredByPlatform)
+                .or(this::uncheckedGrowth)
                 .or(this::undecided)
                 .or(this::noBaseline)
                 .or(this::improved)
@@ -76,29 +77,28 @@ record VerdictChoice(
         return Optional.of(new Verdict.Breach(broken, grown, types, items, obstacles));
     }
 
-    /**
-     * If another platform prevents checking a limit on growth, only a fixed limit on the same measure can give a
-     * pass.
-     */
-    private Optional<Verdict> obscuredByPlatform() {
-        if (build.isEmpty() || comparable.isEmpty()) {
+    /** A limit on growth stays open if another platform may be the cause, or if the baseline lacks the range of counts that vary. */
+    private Optional<Verdict> uncheckedGrowth() {
+        if (comparable.isEmpty()) {
             return Optional.empty();
         }
+        Fingerprint before = comparable.get().fingerprint();
         boolean open = checks.stream()
-                .filter(check -> check.outcome() == LimitCheck.Outcome.UNCHECKED && !check.undecided())
-                .anyMatch(check -> checks.stream().noneMatch(other -> substitutesFor(other, check)));
-        Fingerprint now = cost.runs().fingerprint();
-        return open
-                ? Optional.of(new Verdict.NotComparable(List.of(new Verdict.Obstacle.OtherFingerprint(
-                        comparable.get().fingerprint().obstaclesTo(now)))))
-                : Optional.empty();
+                .anyMatch(check -> check.outcome() == LimitCheck.Outcome.UNCHECKED && !check.undecided());
+        if (build.isPresent() && open) {
+            return otherConditions(before.obstaclesTo(cost.runs().fingerprint()));
+        }
+        if (cost.scenario().expectation() == Expectation.VARIES
+                && !comparable.get().declaredToVary()
+                && before.entries().containsKey(PlatformChange.SYSTEM)) {
+            return otherConditions(
+                    List.of(new Fingerprint.Difference("expect", Optional.empty(), Optional.of("varies"))));
+        }
+        return Optional.empty();
     }
 
-    private static boolean substitutesFor(LimitCheck fixed, LimitCheck open) {
-        return fixed.outcome() == LimitCheck.Outcome.HELD
-                && !fixed.limit().needsBaseline()
-                && fixed.limit().complexity().isEmpty()
-                && fixed.limit().measure().equals(open.limit().measure());
+    private static Optional<Verdict> otherConditions(List<Fingerprint.Difference> differences) {
+        return Optional.of(new Verdict.NotComparable(List.of(new Verdict.Obstacle.OtherFingerprint(differences))));
     }
 
     private Optional<Verdict> undecided() {

@@ -40,11 +40,16 @@ public final class CountSteps {
      * @return the exit code
      */
     public static int judge(Console console, Cost cost, String... options) throws IOException {
-        Gate gate = CommandLine.populateCommand(new ReportOptions(), options)
+        Gate gate;
+        try {
+            gate = CommandLine.populateCommand(new ReportOptions(), options)
                 .gate(
                         new JvmOptions().session(console, new Cleanup()),
                         new Baselines(console.directory().resolve("baselines")),
                         List.of());
+        } catch (LaunchException e) {
+            throw new AssertionError("without a program, there is no baseline to choose", e);
+        }
         Judge judge = new Judge(gate.baseline(), gate.limits());
         Report report = new Report(List.of(judge.judge(cost, List.of())), gate.ratchet());
         gate.writer().write(report);

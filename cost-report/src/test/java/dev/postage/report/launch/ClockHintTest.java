@@ -21,12 +21,12 @@ final class ClockHintTest {
             })
     void suggestsTheRealClockIfADateWasRejected(String line) {
         List<String> lines = List.of("starting", line);
-        assertThat(new RunObservations(Optional.of("fixed"), List.of()).hints(lines, false))
+        assertThat(new RunObservations(Optional.of("fixed"), List.of(), false).hints(lines, false))
                 .contains("--clock real");
-        assertThat(new RunObservations(Optional.of("fixed"), List.of()).hints(lines, true))
+        assertThat(new RunObservations(Optional.of("fixed"), List.of(), false).hints(lines, true))
                 .endsWith("realClock = true in @MessageCost")
                 .doesNotContain("--");
-        assertThat(new RunObservations(Optional.of("real"), List.of()).hints(lines, false))
+        assertThat(new RunObservations(Optional.of("real"), List.of(), false).hints(lines, false))
                 .isEmpty();
     }
 

@@ -41,7 +41,7 @@ final class ScenarioOnPlatformTest {
             an edit that does not use the system   | Windows | java.lang.String   | b 1 1200          | 3
             an update                              | Linux   | java.lang.String   | a 1 1500          | 0
             an update and a harmless new line      | Linux   | java.lang.String   | a 1 1200, b 1 10  | 0
-            a new line that passes on more data    | Linux   | java.lang.String   | a 1 1500, b 1 10  | 3
+            a new line that passes on more data    | Linux   | java.lang.String   | a 1 1500, b 1 10  | 4
             more data than an update explains      | Linux   | java.nio.file.Path | a 1 3000          | 3
             a library that does more for the line  | Windows | org.acme.Parser    | a 1 1200          | 3
             """)

@@ -8,9 +8,12 @@ import dev.postage.report.cli.session.DocumentWriter.Format;
 import dev.postage.report.cli.session.Gate;
 import dev.postage.report.cli.session.ReportWriter;
 import dev.postage.report.cli.session.Session;
+import dev.postage.report.config.ConfiguredScenario;
 import dev.postage.report.config.selection.Requests;
+import dev.postage.report.config.selection.ScenarioSelection;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.measure.LineRun;
 import dev.postage.report.runs.Glob;
@@ -18,7 +21,6 @@ import dev.postage.report.verdict.ScopedLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,13 +55,8 @@ public final class ReportOptions {
                     + " metrics are always counted.")
     private List<MetricId> metrics = new ArrayList<>();
 
-    @Option(
-            names = "--baseline",
-            paramLabel = "NAME",
-            description = "Compare with this baseline. By default, this fails on any extra object, and on growth"
-                    + " above 5 %% in instructions or 25 %% in estimated time. Memory, I/O, SQL and waits are limited"
-                    + " too.")
-    private Optional<String> baseline = Optional.empty();
+    @Mixin
+    private BaselineOptions baseline = new BaselineOptions();
 
     @Option(
             names = "--save-baseline",
@@ -127,39 +124,71 @@ public final class ReportOptions {
     /** Makes {@code --lines} the default if there is nothing to check or save. */
     public void showLinesUnlessChecking() {
         if (limits.isEmpty()
-                && Stream.of(baseline, savedBaseline, renewedBaseline, lines).allMatch(Optional::isEmpty)) {
+                && !baseline.isNamed()
+                && Stream.of(savedBaseline, renewedBaseline, lines).allMatch(Optional::isEmpty)) {
             lines = Optional.of(true);
         }
     }
 
     /**
-     * Validates the options and reads the baseline.
+     * Validates the options and reads the baseline, for programs from the command line. Any number of those share a
+     * folder, so only a baseline that has one of them is taken unasked.
      *
-     * @param plans the scenarios that will be measured
-     * @throws IOException if the baseline cannot be read
+     * @throws LaunchException if it is unclear which baseline to take
+     * @throws IOException if a baseline cannot be read
      */
-    public Gate gate(Session session, Baselines baselines, List<ScenarioPlan> plans) throws IOException {
+    public Gate gate(Session session, Baselines baselines, List<ScenarioPlan> plans)
+            throws LaunchException, IOException {
+        List<String> names = plans.stream().map(ScenarioPlan::name).toList();
+        return gate(session, baselines, plans, choosesBaseline() ? baselines.namesWith(names) : List.of(), false);
+    }
+
+    /** The same for the scenarios of a configuration, which must all be in its baseline. */
+    public Gate gate(Session session, ScenarioSelection selection) throws LaunchException, IOException {
+        Baselines baselines = Baselines.nextTo(selection.configuration().file());
+        List<ScenarioPlan> plans =
+                selection.scenarios().stream().map(ConfiguredScenario::plan).toList();
+        return gate(
+                session, baselines, plans, choosesBaseline() ? baselines.names() : List.of(), selection.limitsGrowth());
+    }
+
+    /** Saving a baseline accepts today's costs, so it compares only if it is asked to. */
+    private boolean choosesBaseline() {
+        return baseline.isOpen() && savedBaseline.isEmpty() && renewedBaseline.isEmpty();
+    }
+
+    /**
+     * @param usable the names of the baselines that may be taken unasked
+     * @param limitsGrowth whether the scenarios' own limits need a baseline
+     */
+    private Gate gate(
+            Session session, Baselines baselines, List<ScenarioPlan> plans, List<String> usable, boolean limitsGrowth)
+            throws LaunchException, IOException {
         // the names of a service's results are only known once it has run
         List<String> scenarios = plans.stream().anyMatch(ScenarioPlan::isService)
                 ? List.of()
                 : plans.stream().map(ScenarioPlan::name).toList();
-        if (renewedBaseline.isPresent() && (baseline.isPresent() || savedBaseline.isPresent())) {
-            throw new UsageException("--renew-baseline and " + (baseline.isPresent() ? "--baseline" : "--save-baseline")
+        if (renewedBaseline.isPresent() && (baseline.isNamed() || savedBaseline.isPresent())) {
+            throw new UsageException("--renew-baseline and " + (baseline.isNamed() ? "--baseline" : "--save-baseline")
                     + " cannot be combined: renewing already compares and saves");
         }
         List<ScopedLimit> parsed =
-                limits.stream().map(text -> limit(text, scenarios)).toList();
+                limits.stream().map(text -> Requests.limit(text, scenarios)).toList();
         Requests.requireSizes(parsed, plans);
-        Optional<BaselineFile> compared = baseline.isEmpty()
-                ? Optional.empty()
-                : Optional.of(baselines.read(Requests.baselineName(baseline.get())));
-        if (baseline.isPresent()) {
-            String hint = Requests.baselineHint(baselines, baseline.get());
-            if (!hint.isEmpty()) {
-                session.console().note("there is no baseline '" + baseline.get() + "'." + hint);
-            }
-        }
         Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
+        Optional<String> chosen = baseline.choose(usable, session.console());
+        Optional<BaselineFile> compared = Optional.empty();
+        if (chosen.isPresent()) {
+            compared = Optional.of(baselines.read(chosen.get()));
+            String hint = Requests.baselineHint(baselines, chosen.get());
+            if (!hint.isEmpty()) {
+                session.console().note("there is no baseline '" + chosen.get() + "'." + hint);
+            }
+        } else if (choosesBaseline()
+                && (limitsGrowth
+                        || parsed.stream().anyMatch(each -> each.limit().needsBaseline()))) {
+            compared = Optional.of(BaselineFile.missing(Baselines.USUAL_NAME));
+        }
         ReportWriter writer = new ReportWriter(
                 writer(session.console()).showingLines(lines.orElse(false)),
                 baselines,
@@ -214,14 +243,5 @@ public final class ReportOptions {
 
     public boolean prove() {
         return prove;
-    }
-
-    private ScopedLimit limit(String text, Collection<String> scenarios) {
-        ScopedLimit limit = Requests.limit(text, scenarios);
-        if (limit.limit().needsBaseline() && baseline.isEmpty()) {
-            throw new UsageException(
-                    "--limit " + text + " is relative to a baseline, but none was given: add --baseline NAME");
-        }
-        return limit;
     }
 }

@@ -73,7 +73,7 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
     public void scenarioRepeats(String scenario) {
         if (!console.showsProgress()) {
             console.say("measuring " + scenario
-                    + " again on its own, because it failed or was not exact beside other scenarios");
+                    + " on its own, because it uses files or ports, failed, or was not exact beside other scenarios");
         }
     }
 

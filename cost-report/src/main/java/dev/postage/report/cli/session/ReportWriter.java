@@ -108,7 +108,13 @@ public record ReportWriter(
         return new Report(results, report.ratchet());
     }
 
-    private void save(Report report, String name, Set<String> benchmarks) throws IOException {
+    /**
+     * Saves the costs, unless they cannot serve as a baseline.
+     *
+     * @param benchmarks the scenarios that the baseline can do without if they cannot be counted
+     * @throws IOException if the file cannot be written
+     */
+    public void save(Report report, String name, Set<String> benchmarks) throws IOException {
         Console console = writer.console();
         List<Cost> costs = report.judged().stream()
                 .filter(ReportWriter::canBeBaseline)
@@ -147,6 +153,6 @@ public record ReportWriter(
                 && not.obstacles().stream()
                         // saving is how the user accepts further excluded classes
                         .filter(obstacle -> !(obstacle instanceof Verdict.Obstacle.LowerCoverage))
-                        .anyMatch(Verdict.Obstacle::ofAPart);
+                        .anyMatch(obstacle -> obstacle.ofAPart() || obstacle instanceof Verdict.Obstacle.StoredState);
     }
 }

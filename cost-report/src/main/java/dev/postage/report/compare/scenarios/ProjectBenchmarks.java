@@ -168,7 +168,12 @@ public record ProjectBenchmarks(
         if (!results.isEmpty()) {
             findings.put(label, ReportDocument.of(new Report(results, false)));
         }
-        findings.addOverBudget(budget.refused());
+        // the others were only candidates because there was nothing else to report
+        List<String> reached = module.after().reachedSince(module.before()).stream()
+                .map(ConfiguredScenario::name)
+                .toList();
+        findings.addOverBudget(
+                budget.refused().stream().filter(reached::contains).toList());
         return budget.spent();
     }
 }

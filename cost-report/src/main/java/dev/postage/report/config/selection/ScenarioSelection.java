@@ -10,6 +10,7 @@ import dev.postage.report.measure.Request;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.verdict.Judge;
+import dev.postage.report.verdict.Limit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,14 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
         return where(
                 each -> each.name().equals(name),
                 "there is no scenario '" + name + "'." + Spelling.hint(name, names()) + " Available scenarios: ");
+    }
+
+    /** Whether one of the scenarios has a limit that needs a baseline. */
+    public boolean limitsGrowth() {
+        return scenarios.stream()
+                .anyMatch(each -> each.limits().stream().anyMatch(Limit::needsBaseline)
+                        || each.endpointLimits().stream()
+                                .anyMatch(scoped -> scoped.limit().needsBaseline()));
     }
 
     /** The names of the scenarios. */

@@ -78,8 +78,7 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
     }
 
     private List<String> scenario(JavaArguments words) {
-        List<String> lines = new ArrayList<>(List.of(
-                "  - name: " + YamlScalars.text(script().map(StartScript::name).orElseGet(() -> name(words)))));
+        List<String> lines = new ArrayList<>(List.of("  - name: " + YamlScalars.text(scenarioName(plan))));
         program(words).forEach(line -> lines.add("    " + line));
         counted().forEach(line -> lines.add("    " + line));
         Cost cost = costs.get(costs.size() - 1);
@@ -124,8 +123,13 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
         return StartScript.of(plan.program());
     }
 
-    /** {@code com.acme.OrderImport} is {@code order-import}. */
-    private static String name(JavaArguments words) {
+    /** The name that a program gets in the file: {@code com.acme.OrderImport} is {@code order-import}. */
+    public static String scenarioName(ScenarioPlan plan) {
+        Optional<String> script = StartScript.of(plan.program());
+        if (script.isPresent()) {
+            return StartScript.name(script.get());
+        }
+        JavaArguments words = new JavaArguments(plan.program().words());
         String entry = words.entry().orElse("program");
         String simple = words.jar().isPresent() ? entry : entry.substring(entry.lastIndexOf('.') + 1);
         return simple.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
@@ -234,6 +238,9 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
     private static String limit(SuggestedLimits.Start limit, Cost cost) {
         String measured = Numbers.perMessage(cost.steady(limit.metric()));
         String text = limit.metric().displayName() + "<=" + limit.atMost().toPlainString();
+        if (limit.atMost().signum() == 0) {
+            return text + "  # none today";
+        }
         if (limit.metric().type().isBuiltIn() || cost.serviceRow().isPresent()) {
             return text + "  # " + measured + " " + limit.metric().type().plural()
                     + ", plus the default limit's headroom";

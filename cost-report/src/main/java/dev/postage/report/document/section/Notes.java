@@ -73,7 +73,6 @@ final class Notes {
                 .items(Tone.FAINT, ofEach(report, SpreadFormatter::notes))
                 .items(Tone.FAINT, ofEach(report, SpreadFormatter::coldStarts))
                 .items(Tone.FAINT, ClockNotes.dates(report, false))
-                .items(Tone.FAINT, ClockNotes.randomNumbers(report, false))
                 .items(Tone.FAINT, UnitNotes.explanation(report))
                 .items(Tone.FAINT, sharedJvms(report));
     }

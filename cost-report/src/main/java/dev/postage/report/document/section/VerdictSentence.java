@@ -184,6 +184,12 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
         if (account.checkedNothing() && AccountNotes.hasUncheckedTests(report)) {
             return AccountNotes.noTestChecked(report);
         }
+        if (account.results().anyMatch(result -> result == Account.Result.NO_BASELINE)) {
+            return "growth cannot be checked without a baseline";
+        }
+        if (!account.benchmarksOverBudget().isEmpty()) {
+            return "some benchmarks were left out to save time";
+        }
         if (Finding.in(report).stream().anyMatch(Finding::lacksCheck)) {
             return "a hot method was not checked";
         }

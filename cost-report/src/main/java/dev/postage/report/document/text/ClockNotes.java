@@ -5,7 +5,6 @@ import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
-import dev.postage.report.runs.OwnCode;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,9 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Notes on the date that each program read, and warnings where its clock or its fixed random seeds matter. */
+/** Notes on the date that each program read, and warnings where its clock matters. */
 public final class ClockNotes {
     private static final int MAX_NAMES = 5;
 
@@ -49,28 +47,6 @@ public final class ClockNotes {
                 : used.orElse(true) || !measured.certainty().exact();
     }
 
-    /**
-     * One line for the programs that drew random numbers from a fixed seed.
-     *
-     * @param own whether to cover those that do so in their own code, or those in which only libraries do
-     */
-    public static List<String> randomNumbers(ReportDocument report, boolean own) {
-        return grouped(
-                report,
-                measured -> report.condition(measured, Observations.RANDOM)
-                        .filter(classes -> includesOwn(report, measured, classes) == own),
-                (names, classes) -> names + ": draws the same random numbers in every run, in "
-                        + listed(List.of(classes.split(" ", -1)), "class")
-                        + ". If it stores them as IDs, they collide: add -Djava.util.secureRandomSeed=true"
-                        + " to its JVM options.");
-    }
-
-    private static boolean includesOwn(ReportDocument report, Measured measured, String classes) {
-        OwnCode own =
-                OwnCode.of(report.condition(measured, Fingerprint.PACKAGES).orElse(""));
-        return Stream.of(classes.split(" ", -1)).anyMatch(own::contains);
-    }
-
     /** The warnings; empty if there are none. */
     public static List<String> warnings(ReportDocument report) {
         List<String> lines = new ArrayList<>(grouped(
@@ -78,7 +54,7 @@ public final class ClockNotes {
                 measured -> report.condition(measured, Fingerprint.CLOCK)
                         .filter(clock -> clock.startsWith(Fingerprint.REAL_CLOCK)),
                 (names, clock) -> "The clock of " + names + " was " + clock + ": time-dependent work may vary."));
-        lines.addAll(randomNumbers(report, true));
+
         lines.addAll(grouped(
                 report,
                 measured ->

@@ -74,6 +74,13 @@ public final class IncomparabilityFormatter {
                     + other.unit().label()
                     + ". Remove the program's own JIT flags, or give it a separate baseline."));
         }
+        if (obstacle instanceof Obstacle.StoredState stored) {
+            return List.of(
+                    reason("A run finds what earlier runs have stored: the same messages differ in " + stored.metric()
+                            + ", so the cost of one is unknown."),
+                    reason("Have the program start with an empty store, or use new IDs in each run. Random IDs need the"
+                            + " JVM option -Djava.util.secureRandomSeed=true, because Postage fixes the seeds."));
+        }
         if (obstacle instanceof Obstacle.OtherThreads others) {
             return otherThreads(others);
         }

@@ -36,11 +36,7 @@ public final class UncheckedLimits {
         }
         String limits = "was NOT CHECKED against " + LimitFormatter.counted(unchecked);
         if (measured.judgement().baseline().isEmpty()) {
-            // default limits apply without a named baseline only under upgrade --base, which cannot save one
-            String advice = LimitFormatter.defaults(unchecked) > 0 || measured.comesFromTest()
-                    ? ""
-                    : " Save one with --save-baseline NAME and pass --baseline NAME.";
-            return Optional.of(limits + " on growth, because there is no baseline to compare with." + advice);
+            return Optional.of(limits + " on growth, because there is no baseline to compare with.");
         }
         // for another platform or another date, PlatformNotes or ClockNotes gives the reason
         Earlier baseline = measured.judgement().baseline().get();

@@ -19,9 +19,4 @@ public record AnnotatedTest(
         limits = List.copyOf(limits);
         settings = List.copyOf(settings);
     }
-
-    /** Whether it is judged by its baseline, because it has a limit on growth or no limit at all. */
-    boolean needsBaseline() {
-        return limits.isEmpty() || limits.stream().anyMatch(Limit::needsBaseline);
-    }
 }

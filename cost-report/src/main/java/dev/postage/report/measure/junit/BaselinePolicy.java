@@ -145,24 +145,13 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
         var unused = write(saved.with(conditions), Optional.empty(), meter);
     }
 
-    /**
-     * The baseline decides about a test with limits on growth, unless its entry is about to be saved. Any other test has only its
-     * fixed limits to pass; if it breaks one, a comparable entry adds what has grown.
-     */
+    /** The baseline decides about a test, unless its entry is about to be saved. Then only its fixed limits do. */
     Judged judge(Cost cost, Optional<TestEntry> entry) {
-        boolean decides = test.needsBaseline() || (mode == TestMode.COMPARE && entry.isPresent());
-        if (decides && !saves(entry)) {
+        if (!saves(entry)) {
             return compared(cost, entry);
         }
         Judged alone = Judge.withoutBaseline().judge(cost, limitsWithoutBaseline(entry));
-        if (decides) {
-            return alone.verdict() instanceof Verdict.Pass ? alone : compared(cost, entry);
-        }
-        if (entry.isEmpty() || !(alone.verdict() instanceof Verdict.Breach)) {
-            return alone;
-        }
-        Judged explained = compared(cost, entry);
-        return explained.verdict() instanceof Verdict.NotComparable ? alone : explained;
+        return alone.verdict() instanceof Verdict.Pass ? alone : compared(cost, entry);
     }
 
     private Judged compared(Cost cost, Optional<TestEntry> entry) {

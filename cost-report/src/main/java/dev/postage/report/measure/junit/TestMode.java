@@ -8,7 +8,7 @@ public enum TestMode {
     RECORD,
     /** Replace the baseline. */
     RENEW,
-    /** Like {@link #RECORD}, and compare with the baseline even if a test has only fixed limits. For {@code postage upgrade}. */
+    /** Like {@link #RECORD}, but never in a shared JVM. For {@code postage upgrade}. */
     COMPARE,
     /** Like {@link #CHECK}, with a separate JVM for each number of messages. */
     PROVE;

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.agent.contact.ContactTracker;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.TempFolder;
 import java.io.IOException;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
  * @param entries in the order in which they happened
  */
 record ContactLog(List<Entry> entries) {
-    /** Contacts through which something that the program computes can end up being stored. */
-    private static final Set<String> OUTGOING = Set.of("connect", "listen", "process", "write", "native");
-
     /** @param detail a file or a class; may be empty */
     record Entry(String keyword, String detail) {}
 
@@ -51,7 +49,7 @@ record ContactLog(List<Entry> entries) {
         return !details("date").isEmpty();
     }
 
-    /** Whether the agent halted the JVM to keep the fixed date from getting out. */
+    /** Whether the agent halted the JVM before a contact, because it had the fixed date or was isolated. */
     public boolean halted() {
         return !details("halt").isEmpty();
     }
@@ -76,15 +74,18 @@ record ContactLog(List<Entry> entries) {
         return details("read");
     }
 
-    /** The classes whose random numbers may have reached another process or a file, sorted. */
-    public List<String> classesSharingRandomNumbers() {
-        return entries.stream().map(Entry::keyword).anyMatch(OUTGOING::contains)
-                ? details("random").stream()
-                        .map(name -> name.replace('/', '.').replaceFirst("\\$\\$Lambda.*", ""))
-                        .distinct()
-                        .sorted()
-                        .toList()
-                : List.of();
+    /** Whether something that the program computed can have reached another process or a file. */
+    boolean reachedOut() {
+        return entries.stream().map(Entry::keyword).anyMatch(ContactTracker.OUTGOING::contains);
+    }
+
+    /** The classes that drew random numbers from a fixed seed, sorted. */
+    List<String> randomClasses() {
+        return details("random").stream()
+                .map(name -> name.replace('/', '.').replaceFirst("\\$\\$Lambda.*", ""))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Whether the program has talked to other processes, and may go on doing so in the background. */

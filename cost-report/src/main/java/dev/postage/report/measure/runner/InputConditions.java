@@ -1,9 +1,12 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.files.Sha256;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Redaction;
 import java.io.IOException;
 import java.io.LineNumberReader;
@@ -12,12 +15,15 @@ import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Records a program's environment variables and standard input. Either may hold a secret, and even a digest would let
+ * Records a program's arguments, environment variables and standard input. Each may hold a secret, and even a digest would let
  * anyone check guesses. So only names, harmless values and the number of lines are recorded.
  */
 final class InputConditions {
@@ -31,6 +37,7 @@ final class InputConditions {
      */
     static SortedMap<String, String> of(Program program) throws IOException {
         TreeMap<String, String> entries = new TreeMap<>();
+        harmlessArguments(program).ifPresent(digest -> entries.put(PlatformChange.ARGUMENTS_DIGEST, digest));
         Inputs inputs = program.inputs();
         if (!inputs.variables().isEmpty()) {
             entries.put(
@@ -48,6 +55,20 @@ final class InputConditions {
                     content(program.directory(), inputs.standardInput().get()));
         }
         return entries;
+    }
+
+    /** A digest of the arguments whose values are known to be harmless; empty if there are none. */
+    private static Optional<String> harmlessArguments(Program program) {
+        List<String> values = new ArrayList<>();
+        String previous = "";
+        for (String argument : new JavaArguments(program.words()).arguments()) {
+            int equals = argument.indexOf('=');
+            values.add(Redaction.value(
+                    equals < 0 ? previous : argument.substring(0, equals), argument.substring(equals + 1)));
+            previous = argument;
+        }
+        values.removeIf(Redaction.HIDDEN::equals);
+        return values.isEmpty() ? Optional.empty() : Optional.of(Sha256.abbreviated(String.join(" ", values)));
     }
 
     private static String content(Path directory, String name) throws IOException {

@@ -1,7 +1,9 @@
 package dev.postage.report.measure.runner;
 
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.launch.ClockHint;
 import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Run;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,18 +13,21 @@ import java.util.TreeMap;
  * What one run shows about the date and the random numbers that its program had.
  *
  * @param date the value of {@link Observations#DATE}, if there is one
- * @param randomClasses the classes that drew the same random numbers as in every other run, if others may have stored them
+ * @param randomClasses the classes that drew the same random numbers as in every other run
+ * @param reachedOut whether the program wrote a file or reached another process
  */
-public record RunObservations(Optional<String> date, List<String> randomClasses) {
+public record RunObservations(Optional<String> date, List<String> randomClasses, boolean reachedOut) {
 
     /** The JDK's own switch, which the agent extends to all generators. */
-    private static final String FRESH_SEEDS = "-Djava.util.secureRandomSeed=true";
+    public static final String FRESH_SEEDS = "-Djava.util.secureRandomSeed=true";
 
     /** The entries for the run's fingerprint. */
-    public Map<String, String> entries() {
+    public Map<String, String> entries(Run run) {
         Map<String, String> entries = new TreeMap<>();
         date.ifPresent(value -> entries.put(Observations.DATE, value));
-        if (!randomClasses.isEmpty()) {
+        // a program that finds all its IDs stored only looks for their files
+        boolean looksForFiles = run.measured().total().extra(MetricType.FILE_OPERATIONS.key()) >= run.n();
+        if (!randomClasses.isEmpty() && (reachedOut || looksForFiles)) {
             entries.put(Observations.RANDOM, String.join(" ", randomClasses));
         }
         return entries;
@@ -42,7 +47,7 @@ public record RunObservations(Optional<String> date, List<String> randomClasses)
     }
 
     private String seedHint() {
-        if (randomClasses.isEmpty()) {
+        if (randomClasses.isEmpty() || !reachedOut) {
             return "";
         }
         return "; it draws the same random numbers in every run, in " + randomClasses.get(0)

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ public final class ScenarioRunner {
     private final AgentFiles files;
     private final WaitingJvms waiting;
     private boolean startsAhead;
+    private boolean isolated;
     private List<Expected> expected = List.of();
 
     /** The scenario whose classes were last restored from the cache. All of its runs must start with the same ones. */
@@ -82,7 +84,7 @@ public final class ScenarioRunner {
      * @throws LaunchException if its folder cannot be created
      */
     public ScenarioRunner another() throws LaunchException {
-        return new ScenarioRunner(shared, launcher, copy, TempFolder.make(launcher.cleanup()));
+        return another(copy);
     }
 
     /**
@@ -91,7 +93,18 @@ public final class ScenarioRunner {
      * @throws LaunchException if its folder cannot be created
      */
     public ScenarioRunner anotherWithoutOutput() throws LaunchException {
-        return new ScenarioRunner(shared, launcher, Processes.discarding(), TempFolder.make(launcher.cleanup()));
+        return another(Processes.discarding());
+    }
+
+    private ScenarioRunner another(PrintStream output) throws LaunchException {
+        ScenarioRunner other = new ScenarioRunner(shared, launcher, output, TempFolder.make(launcher.cleanup()));
+        other.isolate(isolated);
+        return other;
+    }
+
+    /** Sets whether a run fails, without any effect, when its program is about to write a file or use a port. */
+    public void isolate(boolean on) {
+        isolated = on;
     }
 
     /** Allows JVMs to start while the previous run is still going. To be called before the first run. */
@@ -245,8 +258,11 @@ public final class ScenarioRunner {
             throws LaunchException, InterruptedException {
         ChildJvm jvm = shared.jvm();
         PatchedJdk jdk = shared.jdk(order.plan().clock());
-        List<String> options =
-                Stream.concat(order.options().stream(), further.stream()).toList();
+        List<String> options = new ArrayList<>(order.options());
+        options.addAll(further);
+        if (isolated) {
+            options.add("isolated=on");
+        }
         String agent = new AgentArguments(jvm.agent(), forAgent(order.plan()), own, jdk)
                 .flag(order.deliveries(), order.realDate(), options);
         Program capped =
@@ -265,15 +281,21 @@ public final class ScenarioRunner {
         try {
             ContactLog log = ContactLog.read(own.contacts());
             log.deleteTemporaryFiles(order.program().directory());
-            if (!order.realDate() && shared.dates().mustRepeat(plan, order.program(), log)) {
+            boolean needsRealDate = !order.realDate() && shared.dates().mustRepeat(plan, order.program(), log);
+            if (isolated && log.reachedOut()) {
+                throw new LaunchException(plan.name() + " may share a file or port with other scenarios");
+            }
+            if (needsRealDate) {
                 return Optional.empty();
             }
             RunObservations observed = new RunObservations(
                     shared.dates().observed(plan, isFixable(plan, order.program()), order.realDate(), log),
-                    log.classesSharingRandomNumbers());
+                    log.randomClasses(),
+                    log.reachedOut());
             launcher.requireSuccess(
                     plan, order.deliveries(), result, observed.hints(result.lastLines(), plan.isTest()));
-            return Optional.of(read(order, own.counts(), result).withFingerprint(observed.entries()));
+            Run run = read(order, own.counts(), result);
+            return Optional.of(run.withFingerprint(observed.entries(run)));
         } finally {
             own.deleteCounts();
         }

@@ -36,7 +36,7 @@ final class LimitValidator {
             throw new LimitException(text, noMatch(suite));
         }
         if (scoped.limit().needsBaseline() && !hasBaseline) {
-            throw new LimitException(text, "limits growth, which needs a baseline. Add --baseline NAME");
+            throw new LimitException(text, "limits growth, which needs a baseline. Save one with --save-baseline main");
         }
         return scoped;
     }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param checkedNothing whether a check was asked for, and no row has a result
  * @param uncheckedMethods the changed methods that were not checked
  * @param uncheckedHotMethod whether a hot method may call changed code, and was not checked
+ * @param skippedBenchmarks whether benchmarks that the change can reach were left out to save time
  */
 public record ExitPolicy(
         boolean allChanges,
@@ -26,7 +27,8 @@ public record ExitPolicy(
         Set<String> changedLibraries,
         boolean checkedNothing,
         Set<MethodKey> uncheckedMethods,
-        boolean uncheckedHotMethod) {
+        boolean uncheckedHotMethod,
+        boolean skippedBenchmarks) {
     static final Rule<ExitPolicy> MISSING_TESTS = new Rule<>(
             "missing tests",
             "A passing test has counts at only one commit, and a library or code that it may have run has changed."
@@ -39,6 +41,11 @@ public record ExitPolicy(
             "A passing test has counts at neither commit, and may use a changed method, library or resource that no"
                     + " other test has checked.",
             it -> it.mayHideGrowth(/* uncountable= */ true));
+
+    public static final Rule<ExitPolicy> SKIPPED_BENCHMARKS = new Rule<>(
+            "skipped benchmarks",
+            "A benchmark that the change can reach was left out to save time.",
+            ExitPolicy::skippedBenchmarks);
 
     /** The rules that give a report exit code 4 although it breaks no limit. */
     public static final List<Rule<ExitPolicy>> RULES = List.of(
@@ -63,7 +70,8 @@ public record ExitPolicy(
                             + " method was not checked.",
                     it -> it.lacksModules && (!it.changedLibraries.isEmpty() || !it.uncheckedMethods.isEmpty())),
             MISSING_TESTS,
-            UNCOUNTABLE_TESTS);
+            UNCOUNTABLE_TESTS,
+            SKIPPED_BENCHMARKS);
 
     private boolean mayHideGrowth(boolean uncountable) {
         return missingTests.stream()

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Says how much of a change inside the JDK's classes another platform explains, for every kind of baseline. If the
- * program does the same work, the change is the platform's, and the baseline is adjusted by it. Other data can have the
- * same effect, so there is a ceiling.
+ * Says how much of a change inside the JDK's classes another platform explains, for every kind of baseline. Larger data
+ * has the same effect as a costlier JDK, so growth is only put down to the platform if the program is unchanged.
  *
  * @param system what the calls into the operating system cost now, if it is another; otherwise zero
  * @param edited whether the program may have changed
@@ -38,12 +37,12 @@ public record PlatformRule(Counts system, boolean edited, List<MetricId> metrics
 
     /**
      * The platform's share if the program does the same work: all of the change, or nothing in a metric that has grown
-     * beyond the ceiling. All counts are totals of the messages.
+     * beyond the ceiling, or at all in an edited program. All counts are totals of the messages.
      */
     public Counts explained(Counts jdkChange, Counts costBefore, long messages) {
         Counts floor = jdkChange.map(change -> change > 0 ? NoiseThresholds.PLATFORM_FLOOR * messages : 0);
         Counts ceiling = edited
-                ? percentOf(costBefore, NoiseThresholds.EDITED_PLATFORM_PERCENT).plus(bySystem(costBefore))
+                ? Counts.ZERO
                 : percentOf(costBefore, NoiseThresholds.PLATFORM_PERCENT)
                         .combine(floor, Math::max)
                         .plus(system);

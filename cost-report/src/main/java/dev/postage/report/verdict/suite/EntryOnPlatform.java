@@ -63,7 +63,9 @@ final class EntryOnPlatform {
                         .details()
                         .map(now -> scaled(now.oneTime(phase)).minus(before.oneTime())))
                 .orElse(Counts.ZERO);
-        Counts doubt = isInDoubt() && !hasDoubled() ? rule.mayHaveAdded(jdkChange(), jdkBefore()) : Counts.ZERO;
+        // an edit may pass more data to the same calls
+        boolean unclear = isInDoubt() || (rule.edited() && doesSameWork());
+        Counts doubt = unclear && !hasDoubled() ? rule.mayHaveAdded(jdkChange(), jdkBefore()) : Counts.ZERO;
         return entry.adjusted(explained().plus(doubt), oneTime.positivePart());
     }
 

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.verdict.account.ExitPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ChangedMethod;
@@ -29,10 +30,10 @@ final class EveryRuleIsNeededTest {
     @TempDir
     private Path folder;
 
-    /** {@link ShardsTest} has the case for merged shards, and {@code QueryComparisonTest} those for queries. */
+    /** {@link ShardsTest} has the case for merged shards, {@code QueryComparisonTest} those for queries, and {@code ExitPolicyTest} that for benchmarks. */
     static Stream<Named<Rule<?>>> rules() {
         return SuiteRules.all()
-                .filter(rule -> !List.of(ShardPolicy.RULE, QueryRules.READ_FOR_EACH_ITEM, QueryRules.LOST_CONDITION)
+                .filter(rule -> !List.of(ShardPolicy.RULE, QueryRules.READ_FOR_EACH_ITEM, QueryRules.LOST_CONDITION, ExitPolicy.SKIPPED_BENCHMARKS)
                         .contains(rule))
                 .map(rule -> Named.of(rule.name(), rule));
     }

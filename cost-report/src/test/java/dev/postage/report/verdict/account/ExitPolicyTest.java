@@ -46,6 +46,14 @@ final class ExitPolicyTest {
                 .isEqualTo(expected);
     }
 
+    @Test
+    void aBenchmarkThatWasSkippedForItsCostIsNoPass() {
+        ExitPolicy policy = new ExitPolicy(false, false, List.of(), Set.of(), false, Set.of(), false, /* skippedBenchmarks= */ true);
+
+        assertThat(policy.overrule(ExitCode.WITHIN_LIMITS)).contains(ExitCode.NOT_COMPARABLE);
+        assertThat(policy.overrule(ExitCode.LIMIT_BREACHED)).isEmpty();
+    }
+
     private static ExitPolicy withMissingTest(boolean otherLibraries) {
         return new ExitPolicy(
                 /* allChanges= */ false,
@@ -55,6 +63,7 @@ final class ExitPolicyTest {
                 otherLibraries ? Set.of("gson") : Set.of(),
                 /* checkedNothing= */ false,
                 Set.of(),
-                /* uncheckedHotMethod= */ false);
+                /* uncheckedHotMethod= */ false,
+/* skippedBenchmarks= */ false);
     }
 }

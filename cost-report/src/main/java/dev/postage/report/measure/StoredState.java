@@ -1,0 +1,114 @@
+package dev.postage.report.measure;
+
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.launch.LaunchException;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds out whether a run finds what an earlier one has stored, as when a program skips the IDs that it knows. Its runs
+ * then do different work for the same messages, and their difference is not the cost of a message.
+ */
+final class StoredState {
+    /** How a program stores and finds things. */
+    private static final List<MetricType> METRICS = List.of(
+            MetricType.SQL_STATEMENTS,
+            MetricType.SQL_ROWS,
+            MetricType.HTTP_CALLS,
+            MetricType.FILE_BYTES_WRITTEN,
+            MetricType.FILE_OPERATIONS,
+            MetricType.FILE_BYTES_READ,
+            MetricType.SOCKET_BYTES_WRITTEN);
+
+    /** A difference is notable from one part in this many of a run's messages, and of their cost. */
+    private static final int NOTABLE_DIVISOR = 16;
+
+    /** Two runs agree if they are this many times closer to each other than to the first. */
+    private static final int AGREEMENT_FACTOR = 32;
+
+    private final Run first;
+    private final List<Run> smaller;
+    private final List<Run> repeats = new ArrayList<>();
+
+    /** @param made the runs of a measurement, in the order in which they were made */
+    StoredState(List<Run> made) {
+        long size = made.stream().mapToLong(Run::n).max().orElseThrow();
+        made.stream().filter(run -> run.n() == size).forEach(repeats::add);
+        first = repeats.remove(0);
+        smaller = made.stream().takeWhile(run -> run.n() < size).toList();
+    }
+
+    /**
+     * The metric that shows it; empty if the runs are independent. Makes further runs only if there is reason to doubt.
+     *
+     * @param again makes one more run
+     * @param withFreshSeeds makes one that draws other random numbers than any run before
+     * @throws LaunchException if such a run fails
+     */
+    Optional<MetricType> find(RunCheck.Trial again, RunCheck.Trial withFreshSeeds)
+            throws LaunchException, InterruptedException {
+        for (MetricType metric : METRICS) {
+            if ((!repeats.isEmpty() || isOutOfLine(metric)) && staysChanged(metric, repeats, again)) {
+                return Optional.of(metric);
+            }
+        }
+        // an earlier command may have stored all the IDs that the fixed seeds give, and then today's runs agree
+        boolean mayStore = METRICS.stream().anyMatch(metric -> isNotable(metric, ofMessages(first, metric)));
+        if (mayStore && first.fingerprint().entries().containsKey(Observations.RANDOM)) {
+            List<Run> fresh = new ArrayList<>();
+            for (MetricType metric : METRICS) {
+                if (staysChanged(metric, fresh, withFreshSeeds)) {
+                    return Optional.of(metric);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the messages of the largest run cost something else than those of the run before. */
+    private boolean isOutOfLine(MetricType metric) {
+        if (smaller.size() < 2) {
+            return false;
+        }
+        Run before = smaller.get(smaller.size() - 1);
+        long start = smaller.get(0).n();
+        double scale = (double) (first.n() - start) / (before.n() - start);
+        return isNotable(metric, ofMessages(first, metric) - Math.round(scale * ofMessages(before, metric)));
+    }
+
+    /**
+     * Whether two later runs differ from the first, and not by chance: they agree, or the amount keeps growing.
+     *
+     * @param later gets the runs that it lacks
+     */
+    private boolean staysChanged(MetricType metric, List<Run> later, RunCheck.Trial trial)
+            throws LaunchException, InterruptedException {
+        if (later.isEmpty()) {
+            later.add(trial.run(first.n()));
+        }
+        long change = ofMessages(later.get(0), metric) - ofMessages(first, metric);
+        if (!isNotable(metric, change)) {
+            return false;
+        }
+        if (later.size() == 1) {
+            later.add(trial.run(first.n()));
+        }
+        long next = ofMessages(later.get(1), metric) - ofMessages(later.get(0), metric);
+        boolean readsMore =
+                (metric == MetricType.SQL_ROWS || metric == MetricType.FILE_BYTES_READ) && change > 0 && next > 0;
+        return readsMore || AGREEMENT_FACTOR * Math.abs(next) <= Math.abs(change);
+    }
+
+    private boolean isNotable(MetricType metric, long difference) {
+        return Math.abs(difference) > Math.max(first.n(), ofMessages(first, metric)) / NOTABLE_DIVISOR + 1;
+    }
+
+    /** What a run has counted beyond its start. */
+    private long ofMessages(Run run, MetricType metric) {
+        long start = smaller.isEmpty() ? 0 : smaller.get(0).measured().total().extra(metric.key());
+        return run.measured().total().extra(metric.key()) - start;
+    }
+}
