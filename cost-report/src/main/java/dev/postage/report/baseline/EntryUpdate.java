@@ -14,6 +14,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
+import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.List;
@@ -91,6 +92,8 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         entries.keySet()
                 .retainAll(Set.of(
                         Fingerprint.PACKAGES,
+                        PlatformChange.PROGRAM_DIGEST,
+                        PlatformChange.ARGUMENTS_DIGEST,
                         Operations.SPIN_CHECKED,
                         Observations.DATE,
                         Observations.SOCKET_OPTIONS,
@@ -141,7 +144,11 @@ record EntryUpdate(Recorded earlier, Recorded now) {
 
     /** Whether a built-in metric and its items differ by no more than noise. */
     private boolean isUnchanged(MetricId metric) {
-        if (earlier.movedTo(now, Measure.steady(metric)) != 0) {
+        Measure measure = Measure.steady(metric);
+        // even a rare wait can break a default limit, so saving has to accept it
+        boolean waitsMore =
+                metric.type().isWaiting() && now.lowest(measure).compareTo(earlier.highestExpected(measure)) > 0;
+        if (waitsMore || earlier.movedTo(now, measure) != 0) {
             return false;
         }
         Map<String, Long> before = MetricLines.items(earlier, metric);

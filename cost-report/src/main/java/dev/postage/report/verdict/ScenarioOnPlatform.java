@@ -90,12 +90,13 @@ public final class ScenarioOnPlatform {
                 rest.combine(jdk.plus(extentOf(lines)), Math::min).combine(jdk.minus(extentOf(lines)), Math::max);
         Counts explained = explained(rule, unchanged);
         Counts doubtful = rule.otherSystem() ? lines.replaced() : Counts.ZERO;
-        boolean whole = MetricId.standard().stream().allMatch(metric -> metric.of(explained) == metric.of(unchanged));
+        Counts likely = explained.plus(onlyIfUnedited(unchanged, explained));
+        boolean whole = MetricId.standard().stream().allMatch(metric -> metric.of(likely) == metric.of(unchanged));
         return new Share(
                 explained,
-                rule.mayHaveAdded(jdk.minus(unchanged), doubtful).plus(onlyIfUnedited(unchanged)),
+                rule.mayHaveAdded(jdk.minus(unchanged), doubtful).plus(onlyIfUnedited(unchanged, explained)),
                 rule.mayHaveSaved(jdk.minus(unchanged), doubtful),
-                whole && explained.instructions() != 0 ? lines.lines() : before.lines());
+                whole && likely.instructions() != 0 ? lines.lines() : before.lines());
     }
 
     /** How far the changed lines can have moved the cost of the code that they call. */
@@ -110,7 +111,8 @@ public final class ScenarioOnPlatform {
         long ownSpread = Math.round(
                 (double) spread(Metric.INSTRUCTIONS) * change.own().before().instructions() / total);
         if (!change.own().movedBeyond(ownSpread) && !librariesMovedBeyond(0)) {
-            return new Share(explained(rule, jdk.change()), onlyIfUnedited(jdk.change()), Counts.ZERO, before.lines());
+            Counts explained = explained(rule, jdk.change());
+            return new Share(explained, onlyIfUnedited(jdk.change(), explained), Counts.ZERO, before.lines());
         }
         return new Share(
                 Counts.ZERO,
@@ -120,10 +122,8 @@ public final class ScenarioOnPlatform {
     }
 
     /** What the platform explains too, if the edits have not changed the data. That is likely, but cannot be seen. */
-    private Counts onlyIfUnedited(Counts jdkChange) {
-        return explained(rule(false), jdkChange)
-                .minus(explained(rule(mayBeEdited()), jdkChange))
-                .positivePart();
+    private Counts onlyIfUnedited(Counts jdkChange, Counts explained) {
+        return explained(rule(false), jdkChange).minus(explained).positivePart();
     }
 
     private boolean mayBeEdited() {

@@ -43,10 +43,10 @@ public final class CountSteps {
         Gate gate;
         try {
             gate = CommandLine.populateCommand(new ReportOptions(), options)
-                .gate(
-                        new JvmOptions().session(console, new Cleanup()),
-                        new Baselines(console.directory().resolve("baselines")),
-                        List.of());
+                    .gate(
+                            new JvmOptions().session(console, new Cleanup()),
+                            new Baselines(console.directory().resolve("baselines")),
+                            List.of());
         } catch (LaunchException e) {
             throw new AssertionError("without a program, there is no baseline to choose", e);
         }

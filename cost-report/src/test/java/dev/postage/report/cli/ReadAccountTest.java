@@ -71,7 +71,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
 
         assertThat(check(4)).contains("no test could be checked (failing)", "2 cannot tell (not checked)");
         read(4, counts(), "--limit", "*:objects<=1");
-        read(0, counts());
+        read(0, counts(), "--no-baseline");
 
         turnIntoVersion5();
         assertThat(check(0)).contains("2 cannot tell (not checked)");

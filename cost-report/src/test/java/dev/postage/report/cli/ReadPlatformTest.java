@@ -32,13 +32,13 @@ final class ReadPlatformTest extends ReadCommandFixture {
             another processor                | os.arch=aarch64             | 1           | 1000  | 100000 | 0 | another platform
             another release                  | java.runtime.version=21.0.1 | 1           | 1000  | 100000 | 4 | different conditions
             unchanged                        | os.name=Windows 11          | 1           | 1000  | 221000 | 0 | put down to the platform
-            a harmless edit                  | os.name=Windows 11          | 2           | 1000  | 221000 | 0 | put down to the platform
+            a harmless edit                  | os.name=Windows 11          | 2           | 1000  | 221000 | 4 | Cannot tell
             a new call                       | os.name=Windows 11          | hashCode()  | 1003  | 221000 | 4 | Cannot tell
             a call that no platform explains | os.name=Windows 11          | hashCode()  | 1003  | 900000 | 3 | Cart.add
             twice the work                   | os.name=Windows 11          | 2           | 2000  | 442000 | 3 | Cart.add
             twice the work at half the price | os.name=Windows 11          | 2           | 2000  | 100000 | 4 | Cannot tell
-            an update and a harmless edit    | java.runtime.version=17.0.1 | 2           | 1000  | 120000 | 0 | put down to the platform
-            an update and a larger constant  | java.runtime.version=17.0.1 | 2           | 1000  | 150000 | 3 | Cart.add
+            an update and a harmless edit    | java.runtime.version=17.0.1 | 2           | 1000  | 120000 | 0 | another platform
+            an update and a larger constant  | java.runtime.version=17.0.1 | 2           | 1000  | 150000 | 4 | Cannot tell
             an update and a new call         | java.runtime.version=17.0.1 | hashCode()  | 1003  | 140000 | 3 | Cart.add
             """)
     void tellsThePlatformsGrowthFromTheProgramsOwn(

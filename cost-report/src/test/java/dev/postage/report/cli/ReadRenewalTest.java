@@ -162,7 +162,7 @@ final class ReadRenewalTest extends ReadCommandFixture {
         threaded.test("adds", 10).test("pays", COST).test("test0", 10);
 
         assertThat(check(3, threaded)).contains("Cart.add(");
-        read(0, "cart.counts", "--limit", "*.adds:instructions<=10");
+        read(0, "cart.counts", "--no-baseline", "--limit", "*.adds:instructions<=10");
         Files.writeString(folder.resolve(FILE), Files.readString(STORED.resolve("03a0c88-cart.tests")));
         assertThat(check(0, threaded)).contains("Compared without the work handed to other threads");
     }

@@ -236,7 +236,8 @@ final class ReadRequestsTest extends ReadCommandFixture {
                 .containsPattern(" 2 +2,000 ")
                 .doesNotContain("3,000", ", first run");
         run(0, "merge", "result.json");
-        assertThat(output(0, counts, "--limit", "*:cold.objects<=1")).contains("1 cannot tell (not checked)");
+        assertThat(output(0, counts, "--no-baseline", "--limit", "*:cold.objects<=1"))
+                .contains("1 cannot tell (not checked)");
     }
 
     @Test

@@ -112,7 +112,7 @@ final class StoredResultsTest extends ReadCommandFixture {
     void countsKeepTheirRepeatedWork() throws IOException {
         new StoredRelease("14fe90ba").copyTo(folder);
 
-        assertThat(read(0, "suite-lines.counts").out()).contains("Calls Shop.price again");
+        assertThat(read(0, "suite-lines.counts", "--no-baseline").out()).contains("Calls Shop.price again");
     }
 
     @Test

@@ -49,7 +49,7 @@ final class UsageTest {
             "bench-code --broker three",
             "bench-code --limit raw:blocks=1",
             "bench-code --limit rwa:blocks<=1",
-            "bench-code --limit raw:blocks<=+1%",
+            "bench-code --baseline main --no-baseline",
             "bench-code --baseline a/b",
             "bench-code --save-baseline ../x",
             "bench-code --renew-baseline main",

@@ -45,7 +45,8 @@ final class InitIT {
                               - instructions<=128  # 121.0 instructions, plus 5 %% headroom
                         """.formatted(NAME));
 
-        assertThat(CommandLineRun.of(folder, "bench-code").ends(0).out()).contains("pass (3 limits)");
+        assertThat(CommandLineRun.of(folder, "bench-code").ends(0).out())
+                .containsPattern("pass \\(3 limits and \\d+ default limits\\)");
         Files.writeString(file, text.replace("\"10\", \"1\"", "\"10\", \"2\""));
         assertThat(CommandLineRun.of(folder, "bench-code", "--no-lines").ends(3).out())
                 .contains("objects<=1 ");

@@ -38,14 +38,17 @@ final class SideBySideIT {
     }
 
     @Test
-    void measuresAScenarioAgainAloneIfAnotherDisturbedIt() throws Exception {
+    void scenariosThatWriteFilesNeverMeet() throws Exception {
         CommandLineRun run = bench(Jealous.class, "plain").ends(0);
-        assertThat(folder.resolve("met")).exists();
+
+        assertThat(folder.resolve("met")).doesNotExist();
         assertThat(run.out()).containsPattern("one +([0-9.,]+) +1.0 +32.0 .* exact .*\ntwo +\\1 +1.0 +32.0 .* exact ");
-        assertThat(run.err())
-                .doesNotContain("the file is taken")
-                .containsOnlyOnce("again on its own")
-                .endsWith(" again on its own, because it failed or was not exact beside other scenarios\n");
+        assertThat(run.err()).contains("measuring one on its own", "measuring two on its own");
+    }
+
+    @Test
+    void scenariosThatKeepToThemselvesRunInParallel() throws Exception {
+        assertThat(bench(Messages.class, "plain").ends(0).err()).doesNotContain("on its own");
     }
 
     @Test
@@ -55,7 +58,7 @@ final class SideBySideIT {
                 .filteredOn(line -> line.contains("no message number 1"))
                 .hasSize(3);
         assertThat(run.err().lines())
-                .filteredOn(line -> line.contains(" again on its own, "))
+                .filteredOn(line -> line.contains(" on its own, "))
                 .hasSize(2);
     }
 

@@ -84,7 +84,7 @@ final class BuiltInVerdictTest {
 
     @Test
     void theTimeoutsOfIdleThreadsPassOnASlowerMachine() throws Exception {
-        assertThat(judged(new BuiltIns(), waiting(0.001, 0.001, 10_000_000)).verdict())
+        assertThat(judged(new BuiltIns(), waiting(0.001, 0.002, 10_000_000)).verdict())
                 .isEqualTo(new Verdict.Pass());
         assertThat(judged(waiting(1, 1.2, 1_000), waiting(3, 3.6, 1_000)).verdict())
                 .isEqualTo(new Verdict.Pass());
@@ -222,13 +222,12 @@ final class BuiltInVerdictTest {
     }
 
     @Test
-    void aDefaultLimitOnAMetricThatIsNoLongerCountedIsNamedButDoesNotBlock() throws Exception {
+    void aDefaultLimitOnAMetricThatHasBecomeUncountableCannotBeChecked() throws Exception {
         Judge judge = judge(List.of(), Samples.cost("raw", consumer(100, 1, 16).metric(WRITES, 1)));
         Cost now = Samples.cost("raw", consumer(50, 1, 16).uncountedMetric(WRITES, "It maps files."));
         List<UnmeasuredMetric> named = List.of(new UnmeasuredMetric(WRITES, false, Optional.of("It maps files.")));
 
-        assertThat(judge.judge(now, List.of()).verdict()).isEqualTo(new Verdict.Pass());
-        assertThat(judge.judge(now, List.of()).skippedDefaults()).isEqualTo(named);
+        assertThat(judge.judge(now, List.of()).verdict()).isEqualTo(new Verdict.NotComparable(List.copyOf(named)));
         assertThat(judge.judge(now, limits(WRITES + "<=1")).verdict())
                 .isEqualTo(new Verdict.NotComparable(List.copyOf(named)));
     }

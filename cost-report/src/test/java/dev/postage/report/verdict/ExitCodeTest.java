@@ -33,7 +33,7 @@ final class ExitCodeTest {
     @Test
     void eachVerdictHasItsCode() throws Exception {
         assertThat(code(false, PASS)).isEqualTo(0);
-        assertThat(code(false, NO_BASELINE)).isEqualTo(1);
+        assertThat(code(false, NO_BASELINE)).isEqualTo(4);
         assertThat(code(false, BREACH)).isEqualTo(3);
         assertThat(code(false, NOT_COMPARABLE)).isEqualTo(4);
         assertThat(code(false, NOT_EXACT)).isEqualTo(4);

@@ -29,6 +29,7 @@ final class OtherBuildTest {
                 .method("java.util.HashMap", "hash", "()I", counts(0, 0, 0), counts(jdk, 0, 0))
                 .fingerprint("java.runtime.version", version)
                 .fingerprint("java.vendor", "Debian")
+                .fingerprint("program.digest", "handler " + handler)
                 .fingerprint("jvm.flags", "-Xbatch -XX:DisableIntrinsic=345-names-" + version.length() + " -Xss4m");
     }
 
@@ -62,7 +63,7 @@ final class OtherBuildTest {
     @Test
     void cannotTellWithoutLinesIfBothTheProgramAndTheJdkCostMore() throws Exception {
         assertThat(verdict(update(1_600, 2_000))).isInstanceOf(Verdict.NotComparable.class);
-        assertThat(verdict(update(1_600, 2_000), "instructions<=50000")).isEqualTo(new Verdict.Pass());
+        assertThat(verdict(update(1_600, 2_000), "instructions<=50000")).isInstanceOf(Verdict.NotComparable.class);
         assertThat(verdict(update(1_600, 2_000), "blocks<=200")).isInstanceOf(Verdict.NotComparable.class);
     }
 
@@ -75,7 +76,7 @@ final class OtherBuildTest {
     void wholeRunsAreNotCompared() throws Exception {
         assertThat(verdict(update(100, 1_000), "cold.blocks<=+5%")).isInstanceOf(Verdict.NotComparable.class);
         assertThat(verdict(update(100, 1_000), "cold.blocks<=+5%", "cold.blocks<=10000"))
-                .isEqualTo(new Verdict.Pass());
+                .isInstanceOf(Verdict.NotComparable.class);
     }
 
     @Test

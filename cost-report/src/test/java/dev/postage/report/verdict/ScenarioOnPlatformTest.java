@@ -32,7 +32,7 @@ final class ScenarioOnPlatformTest {
     @CsvSource(delimiter = '|', textBlock = """
             unchanged                              | Windows | java.nio.file.Path | a 1 2210          | 0
             unchanged, however expensive           | Windows | java.nio.file.Path | a 1 30000         | 0
-            a harmless new line                    | Windows | java.nio.file.Path | a 1 2210, b 1 10  | 0
+            a harmless new line                    | Windows | java.nio.file.Path | a 1 2210, b 1 10  | 4
             an expensive new line                  | Windows | java.nio.file.Path | a 1 2210, b 1 200 | 3
             a new line on a cheaper platform       | Windows | java.nio.file.Path | a 1 450, b 1 200  | 3
             twice as often at half the price       | Windows | java.nio.file.Path | a 2 450           | 3
@@ -40,7 +40,8 @@ final class ScenarioOnPlatformTest {
             an edit that no platform explains      | Windows | java.nio.file.Path | b 1 9000          | 3
             an edit that does not use the system   | Windows | java.lang.String   | b 1 1200          | 3
             an update                              | Linux   | java.lang.String   | a 1 1500          | 0
-            an update and a harmless new line      | Linux   | java.lang.String   | a 1 1200, b 1 10  | 0
+            an update and a harmless new line      | Linux   | java.lang.String   | a 1 1200, b 1 10  | 4
+            an update that hardly matters          | Linux   | java.lang.String   | a 1 1020, b 1 10  | 0
             a new line that passes on more data    | Linux   | java.lang.String   | a 1 1500, b 1 10  | 4
             more data than an update explains      | Linux   | java.nio.file.Path | a 1 3000          | 3
             a library that does more for the line  | Windows | org.acme.Parser    | a 1 1200          | 3
@@ -54,8 +55,8 @@ final class ScenarioOnPlatformTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1200, 0", "1870, 4", "9000, 3"})
-    void excusesLessAfterAnEditOfCodeThatNoMessageRuns(int thousands, int exitCode) throws Exception {
+    @CsvSource({"1040, 0", "1090, 4", "1870, 4", "9000, 3"})
+    void excusesNothingAfterAnEditOfCodeThatNoMessageRuns(int thousands, int exitCode) throws Exception {
         SampleProgram edited = moved("Windows")
                 .fingerprint(PlatformChange.PROGRAM_DIGEST, "other")
                 // a little use of the system is no excuse for the rest
@@ -68,11 +69,23 @@ final class ScenarioOnPlatformTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"200, 0", "229, 4"})
+    void excusesNothingIfTheArgumentsHaveChanged(String arguments, int exitCode) throws Exception {
+        SampleProgram before = on("Linux", "17.0.15+6").fingerprint(PlatformChange.ARGUMENTS_DIGEST, "200");
+        SampleProgram now = moved("Linux").fingerprint(PlatformChange.ARGUMENTS_DIGEST, arguments);
+
+        Judged judged = Judging.judge(List.of(), cost(before, PATHS, "a 1 1000"))
+                .judge(cost(now, PATHS, "a 1 1200"), List.of());
+
+        assertThat(ExitCode.of(List.of(judged), false).code()).isEqualTo(exitCode);
+    }
+
     @Test
     void blamesOnlyTheNewLine() throws Exception {
         Culprits culprits = Culprits.of(judged(PATHS, cost(moved("Windows"), PATHS, "a 1 2210, b 1 200")));
         assertThat(culprits.lines()).map(LineCost::line).containsExactly(0xb);
-        assertThat(culprits.incomplete()).isFalse();
+        assertThat(culprits.incomplete()).as("the rest may be the platform's").isTrue();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.verdict.account.ExitPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.document.ChangedMethod;
@@ -8,6 +7,7 @@ import dev.postage.report.document.HotMethod;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.verdict.Rule;
+import dev.postage.report.verdict.account.ExitPolicy;
 import dev.postage.report.verdict.account.QueryRules;
 import dev.postage.report.verdict.account.ShardPolicy;
 import dev.postage.report.verdict.suite.SuiteRules;
@@ -33,7 +33,11 @@ final class EveryRuleIsNeededTest {
     /** {@link ShardsTest} has the case for merged shards, {@code QueryComparisonTest} those for queries, and {@code ExitPolicyTest} that for benchmarks. */
     static Stream<Named<Rule<?>>> rules() {
         return SuiteRules.all()
-                .filter(rule -> !List.of(ShardPolicy.RULE, QueryRules.READ_FOR_EACH_ITEM, QueryRules.LOST_CONDITION, ExitPolicy.SKIPPED_BENCHMARKS)
+                .filter(rule -> !List.of(
+                                ShardPolicy.RULE,
+                                QueryRules.READ_FOR_EACH_ITEM,
+                                QueryRules.LOST_CONDITION,
+                                ExitPolicy.SKIPPED_BENCHMARKS)
                         .contains(rule))
                 .map(rule -> Named.of(rule.name(), rule));
     }

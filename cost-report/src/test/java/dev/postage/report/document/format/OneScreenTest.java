@@ -55,7 +55,7 @@ final class OneScreenTest {
         assertFits(TestOutput.render(report));
         assertThat(Printed.verbose(report))
                 .containsPattern("sql.statements .* 1 more in 5 messages")
-                .containsPattern("waits.micros .* 50 % more")
+                .containsPattern("waits.micros .* waits.micros<=\\+5%")
                 .containsPattern("handoffs .* 10 % more")
                 .containsPattern("retained.bytes .* 10 % more")
                 .containsIgnoringWhitespaces("Long".repeat(40));

@@ -3,10 +3,7 @@ package dev.postage.report.launch.programs;
 import java.io.File;
 import java.io.IOException;
 
-/**
- * Needs exclusive use of a file, as a server needs its port, and fails if another instance has it. It holds the file until
- * that has happened once, so that two parallel instances are sure to collide.
- */
+/** Needs exclusive use of a file, as a server needs its port, and leaves a mark if another instance has it. */
 public final class Jealous {
     private Jealous() {}
 
@@ -17,9 +14,8 @@ public final class Jealous {
             met.createNewFile();
             throw new IOException("the file is taken");
         }
-        while (!met.exists()) {
-            Thread.sleep(20);
-        }
+        // long enough for a parallel instance to collide
+        Thread.sleep(500);
         for (int i = Integer.parseInt(arguments[arguments.length - 1]); i > 0; i--) {
             Messages.handle(i);
         }

@@ -72,12 +72,11 @@ final class BaselinePolicyTest {
     }
 
     @Test
-    void withFixedLimitsTheBaselineOnlyExplainsABreach() throws Exception {
+    void aFixedLimitAddsToTheDefaultLimits() throws Exception {
         check(ADDS, TestMode.CHECK, 100, 1, "objects<=103");
 
-        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2, "objects<=103"))).isInstanceOf(Verdict.Pass.class);
-        assertThat(verdict(check(ADDS, TestMode.COMPARE, 100, 2, "objects<=103")))
-                .isInstanceOf(Verdict.Breach.class);
+        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 1, "objects<=103"))).isInstanceOf(Verdict.Pass.class);
+        assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2, "objects<=103"))).isInstanceOf(Verdict.Breach.class);
 
         TestOutcome renewal = check(ADDS, TestMode.RENEW, 100, 3, "objects<=103");
         assertThat(renewal.saved()).isEmpty();

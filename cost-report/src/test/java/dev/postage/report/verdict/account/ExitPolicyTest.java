@@ -48,7 +48,8 @@ final class ExitPolicyTest {
 
     @Test
     void aBenchmarkThatWasSkippedForItsCostIsNoPass() {
-        ExitPolicy policy = new ExitPolicy(false, false, List.of(), Set.of(), false, Set.of(), false, /* skippedBenchmarks= */ true);
+        ExitPolicy policy = new ExitPolicy(
+                false, false, List.of(), Set.of(), false, Set.of(), false, /* skippedBenchmarks= */ true);
 
         assertThat(policy.overrule(ExitCode.WITHIN_LIMITS)).contains(ExitCode.NOT_COMPARABLE);
         assertThat(policy.overrule(ExitCode.LIMIT_BREACHED)).isEmpty();
@@ -64,6 +65,6 @@ final class ExitPolicyTest {
                 /* checkedNothing= */ false,
                 Set.of(),
                 /* uncheckedHotMethod= */ false,
-/* skippedBenchmarks= */ false);
+                /* skippedBenchmarks= */ false);
     }
 }

@@ -135,14 +135,6 @@ final class ScenarioNoticesTest {
     }
 
     @Test
-    void aLimitThatCannotBeCheckedThereHidesNothing() throws Exception {
-        Judged judged =
-                judge(shop(START), onUpdatedJdk(4 * START), "cold.instructions<=+900%", "cold.instructions<=90000000");
-
-        assertThat(notices(judged)).isEqualTo("STARTUP instructions");
-    }
-
-    @Test
     void aStartupThatNowGetsTheRealDateIsNotCompared() throws Exception {
         SampleProgram now = shop(2 * START)
                 .fingerprint(Fingerprint.CLOCK, "work")
