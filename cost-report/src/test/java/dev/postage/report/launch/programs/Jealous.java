@@ -3,7 +3,10 @@ package dev.postage.report.launch.programs;
 import java.io.File;
 import java.io.IOException;
 
-/** Needs exclusive use of a file, as a server needs its port, and leaves a mark if another instance has it. */
+/**
+ * Needs exclusive use of a file, as a server needs its port, and fails if another instance has it. If the number of messages is
+ * its only argument, it holds the file until that has happened once, so that two parallel instances are sure to collide.
+ */
 public final class Jealous {
     private Jealous() {}
 
@@ -14,8 +17,9 @@ public final class Jealous {
             met.createNewFile();
             throw new IOException("the file is taken");
         }
-        // long enough for a parallel instance to collide
-        Thread.sleep(500);
+        do {
+            Thread.sleep(500);
+        } while (arguments.length == 1 && !met.exists());
         for (int i = Integer.parseInt(arguments[arguments.length - 1]); i > 0; i--) {
             Messages.handle(i);
         }
