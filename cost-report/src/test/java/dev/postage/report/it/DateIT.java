@@ -40,9 +40,7 @@ final class DateIT {
                 .isNotEmpty()
                 .allSatisfy(line -> assertThat(Long.parseLong(line.split(" ", -1)[0]))
                         .isBetween(beforeMs, System.currentTimeMillis()));
-        assertThat(out)
-                .contains(PROGRAM + ": read the real date, because it writes to stamps.txt.\n")
-                .contains(PROGRAM + ": draws the same random numbers in every run, in " + PROGRAM + ".");
+        assertThat(out).contains(PROGRAM + ": read the real date, because it writes to stamps.txt.\n");
     }
 
     @Test

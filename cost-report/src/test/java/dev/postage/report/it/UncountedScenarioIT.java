@@ -61,7 +61,7 @@ final class UncountedScenarioIT {
 
     @Test
     void showsAnExclusionAsItWasTyped() throws Exception {
-        assertThat(count("--delivery=App#handle --exclude=Tab* --no-lines", "once")
+        assertThat(count("--delivery=App#handle --exclude=Tab* --no-lines --no-baseline", "once")
                         .ends(0)
                         .out())
                 .contains("excluded by option Tab*)");

@@ -48,7 +48,7 @@ public final class BaselineOptions {
         if (!existing.contains(chosen)) {
             throw LaunchException.notComparable("nothing was checked, because there are several baselines and none is '"
                     + Baselines.USUAL_NAME + "': " + String.join(", ", existing)
-                    + ". Choose one, as in --baseline " + existing.get(0));
+                    + ". Choose one, as in --baseline " + existing.get(0) + ", or pass --no-baseline");
         }
         console.say("Comparing with baseline '" + chosen + "'");
         return Optional.of(chosen);

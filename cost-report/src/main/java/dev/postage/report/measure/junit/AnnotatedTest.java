@@ -19,4 +19,9 @@ public record AnnotatedTest(
         limits = List.copyOf(limits);
         settings = List.copyOf(settings);
     }
+
+    /** Whether it cannot pass without a baseline, because it has a limit on growth or no limit at all. */
+    boolean needsBaseline() {
+        return limits.isEmpty() || limits.stream().anyMatch(Limit::needsBaseline);
+    }
 }

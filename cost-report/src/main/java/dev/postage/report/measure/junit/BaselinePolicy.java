@@ -145,13 +145,14 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
         var unused = write(saved.with(conditions), Optional.empty(), meter);
     }
 
-    /** The baseline decides about a test, unless its entry is about to be saved. Then only its fixed limits do. */
+    /** The baseline decides about a test, unless its entry is about to be saved, or it has none and needs none. */
     Judged judge(Cost cost, Optional<TestEntry> entry) {
-        if (!saves(entry)) {
+        boolean hasBaselineToMeet = entry.isPresent() || test.needsBaseline();
+        if (hasBaselineToMeet && !saves(entry)) {
             return compared(cost, entry);
         }
         Judged alone = Judge.withoutBaseline().judge(cost, limitsWithoutBaseline(entry));
-        return alone.verdict() instanceof Verdict.Pass ? alone : compared(cost, entry);
+        return alone.verdict() instanceof Verdict.Pass || !hasBaselineToMeet ? alone : compared(cost, entry);
     }
 
     private Judged compared(Cost cost, Optional<TestEntry> entry) {
