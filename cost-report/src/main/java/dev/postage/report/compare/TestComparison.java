@@ -10,7 +10,7 @@ import dev.postage.report.compare.builds.InPlaceBuild;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.methods.GeneratedFiles;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;

@@ -3,7 +3,7 @@ package dev.postage.report.compare;
 import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.ChangedModules;
 import dev.postage.report.compare.builds.Checkout;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.document.Account;

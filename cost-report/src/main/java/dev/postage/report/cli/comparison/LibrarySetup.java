@@ -2,7 +2,7 @@ package dev.postage.report.cli.comparison;
 
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.compare.libraries.Dependency;
-import dev.postage.report.compare.libraries.Library;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.compare.libraries.Maven;
 import dev.postage.report.compare.libraries.Repositories;
 import dev.postage.report.compare.releases.ClientProgram;

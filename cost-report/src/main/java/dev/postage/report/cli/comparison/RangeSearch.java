@@ -2,7 +2,7 @@ package dev.postage.report.cli.comparison;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.Invocation;
-import dev.postage.report.compare.libraries.Version;
+import dev.postage.report.files.libraries.Version;
 import dev.postage.report.compare.releases.Bisection;
 import dev.postage.report.compare.releases.MeasuredRelease;
 import dev.postage.report.compare.releases.ReleaseMeasurements;

@@ -4,7 +4,7 @@ import dev.postage.report.compare.builds.BuildExchange.Fact;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Failure;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.launch.JavaHome;

@@ -1,6 +1,6 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.loops.DataMappings;

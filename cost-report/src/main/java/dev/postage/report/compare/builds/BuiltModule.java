@@ -1,6 +1,6 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.measure.suite.BuildFolders;
 import dev.postage.report.measure.suite.BuildLayout;

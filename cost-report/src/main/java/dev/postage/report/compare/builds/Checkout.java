@@ -2,7 +2,7 @@ package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.loops.DataMappings;

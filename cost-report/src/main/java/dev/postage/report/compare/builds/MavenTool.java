@@ -6,7 +6,7 @@ import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.libraries.Maven;
 import dev.postage.report.compare.tools.BuildWrapper;
 import dev.postage.report.compare.tools.ExternalTool;
-import dev.postage.report.compare.tools.XmlFile;
+import dev.postage.report.files.XmlFile;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.File;

@@ -3,7 +3,7 @@ package dev.postage.report.compare.builds;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.builds.BuildResult.Status;
 import dev.postage.report.compare.tools.FileTree;
-import dev.postage.report.compare.tools.XmlFile;
+import dev.postage.report.files.XmlFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

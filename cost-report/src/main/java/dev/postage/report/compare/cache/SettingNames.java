@@ -2,7 +2,7 @@ package dev.postage.report.compare.cache;
 
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -14,7 +14,7 @@ import dev.postage.report.baseline.SuiteBaseline;
 import dev.postage.report.compare.builds.CopyFolder;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.tools.FileTree;

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.costtests;
 
 import dev.postage.report.compare.builds.BuiltModule;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import java.io.File;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.libraries;
 
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.libraries;
 
+import dev.postage.report.files.libraries.Library;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.libraries;
 
+import dev.postage.report.files.libraries.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,2 +1,2 @@
-/** Resolves the releases of libraries with Maven, and finds the jars that differ between two class paths. */
+/** Resolves the releases of libraries with Maven, and finds the packages that an upgrade replaces. */
 package dev.postage.report.compare.libraries;

@@ -1,6 +1,6 @@
 package dev.postage.report.compare.releases;
 
-import dev.postage.report.compare.libraries.Library;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.ScenarioPlan;
 import java.util.List;
 import java.util.Map;

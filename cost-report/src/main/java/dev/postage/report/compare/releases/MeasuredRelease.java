@@ -1,6 +1,6 @@
 package dev.postage.report.compare.releases;
 
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.launch.ScenarioPlan;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.releases;
 
 import dev.postage.report.compare.libraries.ChangedPackages;
-import dev.postage.report.compare.libraries.Version;
+import dev.postage.report.files.libraries.Version;
 import dev.postage.report.compare.sides.Engines;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.Side;

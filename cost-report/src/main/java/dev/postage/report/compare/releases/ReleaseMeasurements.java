@@ -1,9 +1,9 @@
 package dev.postage.report.compare.releases;
 
 import dev.postage.report.compare.libraries.Dependency;
-import dev.postage.report.compare.libraries.Jar;
-import dev.postage.report.compare.libraries.JarChanges;
-import dev.postage.report.compare.libraries.Library;
+import dev.postage.report.files.libraries.Jar;
+import dev.postage.report.document.JarChanges;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.compare.libraries.Repositories;
 import dev.postage.report.compare.sides.Side;
 import dev.postage.report.compare.sides.SideMeter;

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.builds.BuiltModule;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.code.classes.CompiledClass;

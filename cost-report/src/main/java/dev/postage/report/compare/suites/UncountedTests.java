@@ -1,6 +1,6 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.runs.MethodKey;

@@ -3,6 +3,7 @@ package dev.postage.report.compare.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.nio.file.Files;

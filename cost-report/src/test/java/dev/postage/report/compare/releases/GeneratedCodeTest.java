@@ -2,7 +2,7 @@ package dev.postage.report.compare.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.compare.libraries.Library;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.runs.ThreadFilter;

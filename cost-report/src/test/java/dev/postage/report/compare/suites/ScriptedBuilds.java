@@ -9,7 +9,7 @@ import dev.postage.report.compare.builds.BuiltModule;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.compare.builds.TestSelection;
 import dev.postage.report.compare.git.Commit;
-import dev.postage.report.compare.libraries.Jar;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.methods.MethodComparison;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.cost.code.marks.HotPath;

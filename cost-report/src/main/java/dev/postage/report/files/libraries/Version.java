@@ -1,4 +1,4 @@
-package dev.postage.report.compare.libraries;
+package dev.postage.report.files.libraries;
 
 import java.util.List;
 import java.util.Locale;
@@ -64,19 +64,20 @@ public record Version(String text) implements Comparable<Version> {
         return DATE.matcher(text).matches();
     }
 
-    boolean isPreRelease() {
+    /** Whether it is an alpha, a release candidate, a snapshot or the like. */
+    public boolean isPreRelease() {
         return qualifiers().stream()
                 .anyMatch(qualifier -> PRE_RELEASE.contains(qualifier.group(1))
                         || (PRE_RELEASE_LETTERS.contains(qualifier.group(1)) && qualifier.group(3) != null));
     }
 
     /** Without its qualifiers: {@code 33.1.0} for {@code 33.1.0-jre}. */
-    Version numbers() {
+    public Version numbers() {
         return prefix(NUMBERS);
     }
 
     /** The first two numbers: {@code 33.1} for {@code 33.1.0-jre}. */
-    Version minor() {
+    public Version minor() {
         return prefix(MINOR);
     }
 

@@ -1,4 +1,4 @@
-package dev.postage.report.compare.libraries;
+package dev.postage.report.files.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.postage.report.compare.libraries;
+package dev.postage.report.files.libraries;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +28,8 @@ public record Library(String group, String artifact, String classifier) {
         return new Library(name.group(1), name.group(2), name.group(3) == null ? "" : name.group(3));
     }
 
-    Library withClassifier(String other) {
+    /** The same library with another classifier. */
+    public Library withClassifier(String other) {
         return new Library(group, artifact, other);
     }
 

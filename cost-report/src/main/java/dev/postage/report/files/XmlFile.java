@@ -1,4 +1,4 @@
-package dev.postage.report.compare.tools;
+package dev.postage.report.files;
 
 import java.io.IOException;
 import java.io.InputStream;

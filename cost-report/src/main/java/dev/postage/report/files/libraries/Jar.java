@@ -1,6 +1,6 @@
-package dev.postage.report.compare.libraries;
+package dev.postage.report.files.libraries;
 
-import dev.postage.report.compare.tools.XmlFile;
+import dev.postage.report.files.XmlFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ public record Jar(Library library, String version, Path file) {
     }
 
     /** Reads a file that holds a class path. */
-    static List<Jar> listedIn(Path classPath) throws IOException {
+    public static List<Jar> listedIn(Path classPath) throws IOException {
         return Stream.of(Files.readString(classPath).strip().split(File.pathSeparator, -1))
                 .filter(entry -> !entry.isEmpty())
                 .map(entry -> of(Path.of(entry)))
@@ -69,7 +69,7 @@ public record Jar(Library library, String version, Path file) {
     }
 
     /** Whether the file is a POM, which Maven lists among the jars if something depends on it. */
-    boolean isPom() {
+    public boolean isPom() {
         return file.toString().endsWith(".pom");
     }
 }

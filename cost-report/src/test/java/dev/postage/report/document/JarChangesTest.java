@@ -1,7 +1,9 @@
-package dev.postage.report.compare.libraries;
+package dev.postage.report.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.files.libraries.Library;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.document.JarChange;
 import java.nio.file.Path;
 import java.util.List;

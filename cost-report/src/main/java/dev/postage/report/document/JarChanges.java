@@ -1,6 +1,8 @@
-package dev.postage.report.compare.libraries;
+package dev.postage.report.document;
 
-import dev.postage.report.document.JarChange;
+import dev.postage.report.files.libraries.Version;
+import dev.postage.report.files.libraries.Library;
+import dev.postage.report.files.libraries.Jar;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

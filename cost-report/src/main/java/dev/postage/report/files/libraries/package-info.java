@@ -1,0 +1,2 @@
+/** Names jars by their coordinates, and orders their versions. */
+package dev.postage.report.files.libraries;
