@@ -108,7 +108,7 @@ public final class SqlComments {
     }
 
     /** @param words in lower case, each followed by a space */
-    private boolean isWord(char[] words, int start) {
+    boolean isWord(char[] words, int start) {
         int index = start;
         boolean matches = true;
         for (char c : words) {

@@ -1,6 +1,7 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.SqlComments;
+import dev.postage.agent.counts.SqlStructure;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,9 +19,9 @@ public final class Items {
         return metricLabel + '[' + redact(metricLabel, item) + ']';
     }
 
-    /** An item's name without the comments that earlier releases left in SQL statements. */
+    /** An item's name without the comments and possible values that earlier releases left in SQL statements. */
     public static String redact(String metricLabel, String item) {
-        return metricLabel.equals("sql.statements") ? SqlComments.cutOff(item) : item;
+        return metricLabel.startsWith("sql.") ? SqlStructure.of(SqlComments.cutOff(item)) : item;
     }
 
     /** The label of the metric that a key of {@link Counts#extra()} belongs to; the key itself unless it is an item's. */

@@ -57,9 +57,9 @@ final class BuiltInBaselineTest {
     @ValueSource(
             strings = {
                 "",
-                " a  b ",
+                " select a  b ",
                 "select x[1]\n  from \"t\" -- a=1\r\n",
-                "<<<<<<< \\s from #scenario x",
+                "select <<<<<<< \\s from #scenario x",
                 "\u00a0\u2028\ud800]"
             })
     void anyStatementSurvives(String text) throws Exception {

@@ -62,11 +62,6 @@ final class SqlKeywords {
         }
     }
 
-    /** A set of words without a role, given in lower case. */
-    static SqlKeywords of(String... words) {
-        return new SqlKeywords(0, words);
-    }
-
     /** The roles of the lexer's current word; 0 if it has none. */
     static int rolesOf(SqlLexer lexer) {
         for (SqlKeywords keywords : ALL) {
@@ -78,19 +73,9 @@ final class SqlKeywords {
     }
 
     /** Whether the lexer's current word is one of these. */
-    boolean has(SqlLexer lexer) {
+    private boolean has(SqlLexer lexer) {
         for (char[] word : words) {
             if (lexer.is(word)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Whether the lexer's current word ends with one of these. */
-    boolean hasEndOf(SqlLexer lexer) {
-        for (char[] word : words) {
-            if (lexer.endsWith(word)) {
                 return true;
             }
         }

@@ -92,14 +92,9 @@ final class SqlLexer {
 
     /** Whether the current token is this keyword, given in lower case. */
     boolean is(char[] keyword) {
-        return end - start == keyword.length && endsWith(keyword);
-    }
-
-    /** Whether the current token ends with these letters, given in lower case. */
-    boolean endsWith(char[] letters) {
-        boolean matches = end - start >= letters.length;
-        for (int i = 0; matches && i < letters.length; i++) {
-            matches = (sql[end - letters.length + i] | ' ') == letters[i];
+        boolean matches = end - start == keyword.length;
+        for (int i = 0; matches && i < keyword.length; i++) {
+            matches = (sql[start + i] | ' ') == keyword[i];
         }
         return matches;
     }

@@ -1,5 +1,7 @@
 package dev.postage.agent.probe.sql;
 
+import dev.postage.agent.counts.SqlStructure;
+
 /**
  * Turns a statement into the name under which it is counted: literals and parameters become {@code ?}, comments go, lists of any
  * length look alike, and whitespace becomes single spaces. The dialect is unknown, so in case of doubt text is removed.
@@ -24,8 +26,6 @@ public final class SqlNormalizer {
 
     private boolean afterOperator;
 
-    private UnquotedValues unquoted = new UnquotedValues();
-
     /** Whether double quotes have been seen where no string can be. MySQL, in which they enclose strings, would reject that. */
     private boolean quotesNames;
 
@@ -44,7 +44,8 @@ public final class SqlNormalizer {
         char[] chars = sql.toCharArray();
         SqlNormalizer standard = new SqlNormalizer(chars, chars.length, false);
         String text = standard.run();
-        return shortened(standard.lexer.firstAmbiguous < 0 ? text : disambiguated(chars, standard.lexer, text));
+        String certain = standard.lexer.firstAmbiguous < 0 ? text : disambiguated(chars, standard.lexer, text);
+        return shortened(SqlStructure.of(certain));
     }
 
     /** Whether {@code \'} ends a string depends on the database. If both readings are possible, either could reveal a value. */
@@ -104,22 +105,6 @@ public final class SqlNormalizer {
             } else {
                 operand(kind);
             }
-            if (unquoted.mayFollow(lexer, kind)) {
-                hideRestOfStatement();
-            }
-        }
-    }
-
-    private void hideRestOfStatement() {
-        boolean hidden = false;
-        while (lexer.hasNext() && lexer.at(lexer.end) != ';') {
-            boolean space = lexer.next() == SqlLexer.SPACE;
-            if (!hidden && space) {
-                out.space();
-            } else if (!hidden) {
-                out.append('?');
-                hidden = true;
-            }
         }
     }
 
@@ -133,7 +118,6 @@ public final class SqlNormalizer {
         } else if (c == ';') {
             out.endList();
             out.append(c);
-            unquoted = new UnquotedValues();
         } else if (!isSign(c)) {
             out.append(c);
         }

@@ -39,14 +39,15 @@ final class DialectCommentsTest {
             strings = {
                 "select #t.a from #t join ##u on #t.id = ##u.id",
                 "select a\nfrom t, #u\nwhere b = ?",
-                "create table #t (a int,\nb int)",
+                "insert into #t (a,\nb) values (?, ?)",
                 "insert into #t\nselect a from tempdb..#u",
                 "update #t set a = ?",
                 "drop table if exists #t",
                 "select a #> ?, a#>>?, a #- ?, v <#> w from t",
                 "select serial#, [Order #], `a#b`, t.\"c//d\" from t",
                 "{call price(?)}",
-                "{? = call price({fn now()})}"
+                "{? = call price(?)}",
+                "select {fn now()}"
             })
     void keepsCodeThatCannotBeAComment(String statement) {
         String text = SqlNormalizer.normalize(statement);

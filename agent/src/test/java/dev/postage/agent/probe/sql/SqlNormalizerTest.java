@@ -4,6 +4,7 @@ import static dev.postage.agent.probe.sql.SqlNormalizer.MOST_CHARS;
 import static dev.postage.agent.probe.sql.SqlNormalizer.normalize;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.SqlStructure;
 import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -76,8 +77,11 @@ class SqlNormalizerTest {
                 "select a as \"A\" from t",
                 "select password, identified from users where token = other",
                 "update users set password = reset_token where id = ?",
-                "create table users (password varchar(?), name text)",
-                "set transaction read only",
+                "(select a from t) union (select t.exec, execute_at from t)",
+                "call next value for orders_seq",
+                "drop table if exists orders",
+                "begin pay.book(?, ?); end",
+                "commit",
                 "{? = call balance(?)}",
                 "{call transfer(?, ?)}"
             })
@@ -91,11 +95,11 @@ class SqlNormalizerTest {
                 List.of("select a /*route='%2Fx',traceparent='00-5b'*/", "select a"),
                 List.of("/* a /* nested */ it's */ select/**/a -- it's\nfrom t # it's", "select a from t"),
                 List.of("select a-1, (b)-1 from t limit -1", "select a-?, (b)-? from t limit ?"),
-                List.of("where d > date'2026-01-01' and e like\"a%\"", "where d > date? and e like?"),
-                List.of("where a IN (1, -2,'x', null)", "where a IN (?)"),
-                List.of("where a in (?::uuid, ?::uuid)", "where a in (?::uuid)"),
-                List.of("where (a, b) in ((1, 2), (3, 4), (5, 6))", "where (a, b) in ((?, ?))"),
-                List.of("where a = any(array[1, 2, 3])", "where a = any(array[?])"),
+                List.of("select a where d > date'2026-01-01' and e like\"a%\"", "select a where d > date? and e like?"),
+                List.of("select a where a IN (1, -2,'x', null)", "select a where a IN (?)"),
+                List.of("select a where a in (?::uuid, ?::uuid)", "select a where a in (?::uuid)"),
+                List.of("select a where (a, b) in ((1, 2), (3, 4), (5, 6))", "select a where (a, b) in ((?, ?))"),
+                List.of("select a where a = any(array[1, 2, 3])", "select a where a = any(array[?])"),
                 List.of("values (1, \"a\"), (2, null), (3, 'c') returning a, a", "values (?, ?) returning a, a"),
                 List.of("values (1, now()), (2, now()); select 1, 2", "values (?, now()); select ?, ?"),
                 List.of("from (values (1), (2)) as v(a)", "from (values (?)) as v(a)"),
@@ -112,25 +116,46 @@ class SqlNormalizerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            create user u identified by pw default tablespace t | create user u identified by ?
-            ALTER USER u IDENTIFIED BY "new" REPLACE old        | ALTER USER u IDENTIFIED BY ?
-            grant select on t to u identified with p as "hash"  | grant select on t to u identified with ?
-            create table t (a int encrypt identified by pw)     | create table t (a int encrypt identified by ?
-            create user u with password pw; select a            | create user u with password ?; select a
-            select a; change master to master_password=pw       | select a; change master to master_password?
-            connect scott/tiger                                 | connect ?
-            pragma key=pw                                       | pragma key=?
-            set search_path to acme, public                     | set search_path to ?
-            alter session set current_schema = acme             | alter session set current_schema = ?
+            create user u identified by pw default tablespace t | create user ...
+            ALTER USER u IDENTIFIED BY "new" REPLACE old        | ALTER USER ...
+            grant select on t to u identified with p as "hash"  | grant ...
+            create table t (a int encrypt identified by pw)     | create table t ...
+            create user u with password pw; select a            | create user ...; select a
+            select a; change master to master_password=pw       | select a; change ...
+            connect scott/tiger                                 | connect ...
+            pragma key=pw                                       | pragma ...
+            set search_path to acme, public                     | set search_path ...
+            alter session set current_schema = acme             | alter session ...
+            exec sp_addlogin ann, pw                            | exec sp_addlogin ...
+            EXECUTE [dbo].[login] @name = ann                   | EXECUTE [dbo].[login] ...
+            sp_addlogin ann, pw                                 | sp_addlogin ...
+            insert into t exec p pw                             | insert into t exec p ...
+            select f(1)exec p pw                                | select f(?)exec p ...
+            call login(1, pw)                                   | call login ...
+            {? = call login(pw)}                                | {? = call login ...
+            auth pw                                             | auth ...
             select "x", concat(a, "x"), _utf8"x" "y" from t     | select ?, concat(a, ?), _utf8? ? from t
             select a from t where "x" = a or a between b and "x"| select a from t where ? = a or a between b and ?
             select trim("x" from "y"), case a when "x" then b end | select trim(? from ?), case a when ? then b end
             call p("x")                                         | call p(?)
-            prepare s from "select 'x'"                         | prepare s from ?
+            prepare s from "select 'x'"                         | prepare ...
             select a from t where a = "O"Brien" or a = "D"Arcy" | select a from t where a = ...
             """)
     void hidesValuesThatLookLikeNames(String sql, String expected) {
         assertThat(normalize(sql)).isEqualTo(expected);
+        assertThat(SqlStructure.of(expected)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            exec sp_addlogin ann, pw        | exec sp_addlogin ann, pw
+            exec p @a = 1, @b = 2           | exec p @a = ?
+            set x = 1, y = 2                | set x = ?
+            create user u identified by pw  | create user u identified by ?
+            connect scott/tiger             | connect ?
+            """)
+    void whatAnEarlierReleaseStoredBecomesTodaysText(String sql, String stored) {
+        assertThat(SqlStructure.of(stored)).isEqualTo(normalize(sql));
     }
 
     @Test
