@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -111,10 +112,7 @@ public final class SuiteBaseline {
                         earlier.map(saved -> saved.renamedFor(suite)).orElse(empty(name)), suite, renewal)
                 .result();
         String text = SuiteFileWriter.text(renewed);
-        if (earlier.filter(saved ->
-                        saved.format().mergeable() && saved.duplicates().isEmpty())
-                .map(SuiteFileWriter::text)
-                .equals(Optional.of(text))) {
+        if (earlier.isPresent() && content(Files.readString(file)).equals(content(text))) {
             // a checkout or a merge may have changed its line ends or the order of its lines
             return;
         }
@@ -125,6 +123,14 @@ public final class SuiteBaseline {
             OutputFile.write(attributes, GIT_ATTRIBUTES);
         }
         OutputFile.write(file, (LeadingComments.of(file) + text).replace("\n", lineEnding()));
+    }
+
+    private static List<String> content(String text) {
+        return text.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .sorted()
+                .toList();
     }
 
     /** If the file was committed with CRLF, any other ending would change every line. */

@@ -2,7 +2,9 @@ package dev.postage.report.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.sample.SampleSuite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,24 @@ final class StoredSecretsTest {
                 .doesNotContain("madeup")
                 .contains("input.environment CACHE=true SHOP=***", "input.standard ***", "1 select ? from orders ...");
         assertThat(baselines.read("main")).isEqualTo(stored);
+    }
+
+    @Test
+    void savingAnUnchangedSuiteDropsTheArgumentsOfItsStatements(@TempDir Path folder) throws Exception {
+        SuiteCost suite = new SampleSuite()
+                .row("A.logsIn", 1, 1_000)
+                .statement("A.logsIn", "exec login ...", 1)
+                .read(folder);
+        SuiteBaseline baseline = new SuiteBaseline(new Baselines(folder), "main");
+        baseline.save(suite, Renewal.complete(false));
+        Path file = folder.resolve("main.tests");
+        String saved = Files.readString(file);
+        assertThat(saved).contains("exec login ...");
+        Files.writeString(file, saved.replace("exec login ...", "exec login ann, madeup1"));
+
+        baseline.save(suite, Renewal.complete(false));
+
+        assertThat(file).hasContent(saved);
     }
 
     @Test
