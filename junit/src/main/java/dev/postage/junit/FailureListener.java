@@ -2,7 +2,6 @@ package dev.postage.junit;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
@@ -26,7 +25,6 @@ final class FailureListener implements TestExecutionListener {
 
     private static final int MAX_CAUSES = 5;
     private static final int MAX_FRAMES = 3;
-    private static final int MAX_SUMMARY_LENGTH = 200;
 
     private final long messages;
     private final List<String> failure = new ArrayList<>();
@@ -42,7 +40,7 @@ final class FailureListener implements TestExecutionListener {
         if (MessageLoop.NOT_SELECTED.equals(reason)) {
             skippedOthers = true;
         } else if (test.isContainer() || passed > 0) {
-            stop("the test was skipped " + when() + ": " + oneLine(String.valueOf(reason)), Optional.empty());
+            stop("the test was skipped " + when(), List.of(oneLine(String.valueOf(reason))));
         }
     }
 
@@ -54,23 +52,24 @@ final class FailureListener implements TestExecutionListener {
         }
         String summary = result.getThrowable().map(FailureListener::summary).orElse("no reason was given");
         String verb = result.getStatus() == TestExecutionResult.Status.ABORTED ? "was aborted " : "failed ";
+        List<String> trace = result.getThrowable().map(FailureListener::trace).orElse(List.of());
         if (!test.isTest()) {
             // setting up or tearing down for other arguments does not matter once all messages have passed
             if (passed < messages) {
-                stop("the test's setup " + verb + when() + ": " + summary, result.getThrowable());
+                stop("the test's setup " + verb + when() + ": " + summary, trace);
             }
         } else if (passed == 0) {
-            stop("the test " + verb + when() + ": " + summary, result.getThrowable());
+            stop("the test " + verb + when() + ": " + summary, trace);
         } else {
             stop(
                     "the test " + verb + when() + ": " + summary
                             + ". It runs once for each message, so reset in @BeforeEach what it changes",
-                    result.getThrowable());
+                    trace);
         }
     }
 
     void launcherFailed(Throwable cause) {
-        stop("JUnit could not run the test in the JVM that measures it: " + summary(cause), Optional.of(cause));
+        stop("JUnit could not run the test in the JVM that measures it: " + summary(cause), trace(cause));
     }
 
     /** Lines for the user, the last of which sums them up; empty if every message passed. */
@@ -81,7 +80,7 @@ final class FailureListener implements TestExecutionListener {
                             ? NO_SUCH_ARGUMENTS
                             : "JUnit ran the test " + passed + " times instead of " + messages
                                     + " in the JVM that measures it. Look for an extension that skips or repeats tests",
-                    Optional.empty());
+                    List.of());
         }
         return failure;
     }
@@ -90,28 +89,37 @@ final class FailureListener implements TestExecutionListener {
         return passed == 0 ? NONE_PASSED : "at message " + (passed + 1) + " of " + messages;
     }
 
-    /** Later failures may only be consequences of the first. */
-    private void stop(String explanation, Optional<Throwable> thrown) {
+    /**
+     * Later failures may only be consequences of the first.
+     *
+     * @param explanation reaches published reports, so it must quote nothing from the test
+     * @param details are only printed
+     */
+    private void stop(String explanation, List<String> details) {
         if (!failure.isEmpty()) {
             return;
         }
         System.setProperty(MeasuredTest.STOP, "true");
-        List<Throwable> causes = thrown.map(FailureListener::causes).orElse(List.of());
-        for (Throwable cause : causes) {
-            failure.add((failure.isEmpty() ? "" : "Caused by: ") + oneLine(cause.toString()));
-            Stream.of(cause.getStackTrace())
-                    .filter(frame -> !PLUMBING.matcher(frame.getClassName()).matches())
-                    .limit(MAX_FRAMES)
-                    .forEach(frame -> failure.add("    at " + frame));
-        }
+        failure.addAll(details);
         failure.add(PREFIX + explanation);
     }
 
-    /** The root cause, because frameworks wrap it in exceptions that say little. */
+    private static List<String> trace(Throwable thrown) {
+        List<String> lines = new ArrayList<>();
+        for (Throwable cause : causes(thrown)) {
+            lines.add((lines.isEmpty() ? "" : "Caused by: ") + oneLine(cause.toString()));
+            Stream.of(cause.getStackTrace())
+                    .filter(frame -> !PLUMBING.matcher(frame.getClassName()).matches())
+                    .limit(MAX_FRAMES)
+                    .forEach(frame -> lines.add("    at " + frame));
+        }
+        return lines;
+    }
+
+    /** The class of the root cause, because frameworks wrap it in exceptions that say little. */
     private static String summary(Throwable thrown) {
         List<Throwable> causes = causes(thrown);
-        String line = oneLine(causes.get(causes.size() - 1).toString());
-        return line.length() <= MAX_SUMMARY_LENGTH ? line : line.substring(0, MAX_SUMMARY_LENGTH) + "...";
+        return causes.get(causes.size() - 1).getClass().getName();
     }
 
     /** The outermost causes and the root cause. */

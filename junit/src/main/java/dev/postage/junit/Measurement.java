@@ -105,7 +105,7 @@ final class Measurement {
         Optional<Path> file = resultFile(".failed");
         if (mode == CostMode.COMPARE && !aborted && file.isPresent()) {
             Files.createDirectories(file.get().getParent());
-            Files.writeString(file.get(), "the test fails: " + reason + "\ntest: " + name + "\n");
+            Files.writeString(file.get(), "the test fails: " + reason.getClass().getName() + "\ntest: " + name + "\n");
         }
     }
 

@@ -73,7 +73,8 @@ class MessageCostIT {
                 .contains("WrongCosts declares no method meant")
                 .contains("objects<=few", "invalid value 'few': use a number")
                 .contains("WrongCosts#once could not be measured: the test failed at message 2 of 200:"
-                        + " java.lang.IllegalStateException: run 2 of what works once. It runs once for each message")
+                        + " java.lang.IllegalStateException. It runs once for each message")
+                .contains("| java.lang.IllegalStateException: run 2 of what works once")
                 .contains("#locked could not be measured: the test's setup failed in the JVM that measures it, before"
                         + " any message had passed: java.nio.channels.OverlappingFileLockException")
                 .contains("WrongCosts#neverCalled could not be measured", "Check 'inside' in @MessageCost")
