@@ -3,9 +3,13 @@ package dev.postage.report.launch;
 import dev.postage.report.runs.FailureKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Picks the line of a JVM's output that best explains why it failed. */
+/**
+ * Explains from a program's output why it failed. Reports are published and the output may hold any secret, so a reason
+ * quotes only the agent. The terminal shows the rest.
+ */
 public final class FailureReason {
     /** The prefix of the agent's fatal errors. Its notes have another one. */
     private static final String AGENT = "postage agent: ";
@@ -17,11 +21,24 @@ public final class FailureReason {
     private static final Pattern JVM_LIMIT =
             Pattern.compile("(UnsupportedClassVersion|StackOverflow|OutOfMemory)Error");
 
+    /** The line of a stack trace that names an exception. Its group is the class. */
+    private static final Pattern EXCEPTION = Pattern.compile(
+            "^(?:Exception in thread \".*?\" |Caused by: )?((?:\\w+\\.)*[\\w$]+(?:Exception|Error))(?::|$)");
+
+    private static final String SEE_OUTPUT = "see its output in the log";
+
     private FailureReason() {}
 
-    /** The agent's last error, or else the last line that is not part of a stack trace. */
+    /** The agent's last error, or else the class of the last exception and where to find more. */
     public static String of(List<String> lines) {
-        return line(lines).map(FailureReason::quoted).orElse("see its output");
+        String reason = SEE_OUTPUT;
+        for (String line : lines) {
+            Matcher exception = EXCEPTION.matcher(line);
+            if (exception.find()) {
+                reason = "it reported " + exception.group(1) + "; " + SEE_OUTPUT;
+            }
+        }
+        return ofAgent(lines).orElse(reason);
     }
 
     /** The agent's last error, if any. */
@@ -29,12 +46,13 @@ public final class FailureReason {
         return agentLine(lines).map(FailureReason::quoted);
     }
 
-    /** The kind of failure that the line chosen by {@link #of} shows. */
+    /** The kind of failure that the line chosen by {@link #line} shows. */
     public static FailureKind kind(List<String> lines) {
         return line(lines).filter(JVM_LIMIT.asPredicate()).isPresent() ? FailureKind.JVM_LIMIT : FailureKind.OTHER;
     }
 
-    private static Optional<String> line(List<String> lines) {
+    /** The agent's last error, or else the last line that is not part of a stack trace. Not for reports. */
+    public static Optional<String> line(List<String> lines) {
         return agentLine(lines)
                 .or(() -> lines.stream()
                         .filter(line -> !Character.isWhitespace(line.charAt(0)))
@@ -46,7 +64,7 @@ public final class FailureReason {
         return lines.stream().filter(line -> line.startsWith(AGENT)).reduce((earlier, later) -> later);
     }
 
-    private static String quoted(String line) {
+    static String quoted(String line) {
         return "it printed '" + line + "'";
     }
 }

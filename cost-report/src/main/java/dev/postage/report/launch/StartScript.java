@@ -123,8 +123,7 @@ public record StartScript(ChildJvm jvm, ScenarioLauncher launcher, PrintStream c
                 Session.leading(words),
                 environment,
                 filled.directory(),
-                filled.inputs().file(filled.directory()),
-                Secrets.of(filled, jvm.environment()).mask());
+                filled.inputs().file(filled.directory()));
     }
 
     private static void requireUsable(String script, File file) throws LaunchException {

@@ -59,7 +59,10 @@ record VmCapabilities(Optional<FastMode> fast, String reason, Optional<String> n
                 ? exact(mode)
                 : new VmCapabilities(
                         Optional.empty(),
-                        "it does not start with the flags of fast mode: " + FailureReason.of(attempt.lines()),
+                        "it does not start with the flags of fast mode: "
+                                + FailureReason.line(attempt.lines())
+                                        .map(FailureReason::quoted)
+                                        .orElse("it printed nothing"),
                         Optional.empty());
     }
 

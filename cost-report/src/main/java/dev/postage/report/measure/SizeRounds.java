@@ -58,7 +58,7 @@ record SizeRounds(SortedMap<Long, LoadRound> bySize) {
             try {
                 rounds.put(size, ServiceRounds.checked(new LoadRound(next.next(), next.next())));
             } catch (LaunchException e) {
-                throw new LaunchException("at size " + size + ", " + e.getMessage());
+                throw new LaunchException("at size " + size + ", " + e.getMessage(), e.lastLines());
             }
         }
         return new SizeRounds(rounds);

@@ -124,9 +124,10 @@ final class BenchCodeIT {
     void explainsInOneSentenceWhyABrokerCannotStart() throws Exception {
         CommandLineRun run = bench("--broker", "refusing").ends(1);
         assertThat(run.out()).isEmpty();
-        assertThat(run.err())
-                .isEqualTo("postage: the broker 'refusing' could not become ready: the password is wrong: correct the"
-                        + " address\n");
+        assertThat(run.err()).isEqualTo("""
+                        postage: the broker 'refusing' could not become ready. See its output
+                          | the password is wrong: correct the address
+                        """);
     }
 
     @Test

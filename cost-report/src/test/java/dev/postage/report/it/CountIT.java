@@ -88,8 +88,9 @@ final class CountIT {
     void reportsAProgramThatFailsWithItsLastLines() throws Exception {
         CommandLineRun run = count("broken").ends(1);
         assertThat(run.out())
-                .contains("failed with exit code 1: it printed 'Exception in thread \"main\""
-                        + " java.lang.IllegalStateException: no message number 1'");
+                .containsIgnoringWhitespaces("failed with exit code 1: it reported java.lang.IllegalStateException")
+                .doesNotContain("no message number 1");
+        assertThat(run.err()).contains("java.lang.IllegalStateException: no message number 1");
         assertThat(run.err()).contains("  | \tat " + Messages.class.getName() + ".main");
     }
 }

@@ -16,9 +16,9 @@ final class FailureReasonTest {
 
     @Test
     void theLastLineOutsideAStackTraceCounts() {
-        assertThat(FailureReason.of(List.of("first", "Exception in main", "\tat app.Main")))
-                .isEqualTo("it printed 'Exception in main'");
-        assertThat(FailureReason.of(List.of("\tat app.Main"))).isEqualTo("see its output");
+        assertThat(FailureReason.line(List.of("first", "Exception in main", "\tat app.Main")))
+                .contains("Exception in main");
+        assertThat(FailureReason.line(List.of("\tat app.Main"))).isEmpty();
         assertThat(FailureReason.ofAgent(List.of("Exception in main"))).isEmpty();
     }
 
@@ -32,10 +32,21 @@ final class FailureReasonTest {
 
     @Test
     void aJvmThatDoesNotStartSaysWhy() {
-        assertThat(FailureReason.of(List.of(
+        assertThat(FailureReason.line(List.of(
                         "Unrecognized VM option 'Fast'",
                         "Error: Could not create the Java Virtual Machine.",
                         "Error: A fatal exception has occurred. Program will exit.")))
-                .isEqualTo("it printed 'Unrecognized VM option 'Fast''");
+                .contains("Unrecognized VM option 'Fast'");
+    }
+
+    @Test
+    void aReasonHasOnlyTheClassOfTheRootCause() {
+        assertThat(FailureReason.of(List.of(
+                        "Exception in thread \"secret\" java.lang.IllegalStateException: secret",
+                        "\tat app.Main",
+                        "Caused by: org.h2.Jdbc$SyntaxException: secret.InnerException: secret",
+                        "select 'secret'")))
+                .isEqualTo("it reported org.h2.Jdbc$SyntaxException; see its output in the log");
+        assertThat(FailureReason.of(List.of("secret", "Error: secret"))).isEqualTo("see its output in the log");
     }
 }

@@ -64,7 +64,9 @@ final class ProcessesTest {
     void saysWhyItCouldNotStart() {
         assertThatThrownBy(() -> start(LONG, "refuse"))
                 .isInstanceOf(LaunchException.class)
-                .hasMessage("the broker could not become ready: the password is wrong: correct the address");
+                .hasMessage("the broker could not become ready. See its output")
+                .extracting("lastLines")
+                .isEqualTo(List.of("the password is wrong: correct the address"));
     }
 
     @Test
@@ -99,7 +101,9 @@ final class ProcessesTest {
         ServiceProcess service = start(LONG, "ready");
         assertThatThrownBy(() -> service.request("refuse", "fill a queue", LONG))
                 .isInstanceOf(ProcessException.class)
-                .hasMessage("the broker could not fill a queue: the queue is taken: choose another name");
+                .hasMessage("the broker could not fill a queue. See its output")
+                .extracting("lastLines")
+                .isEqualTo(List.of("the queue is taken: choose another name"));
     }
 
     @Test
@@ -124,7 +128,9 @@ final class ProcessesTest {
         assertThatThrownBy(() -> service.request("late", "fill a queue", SHORT)).isInstanceOf(ProcessException.class);
         assertThatThrownBy(() -> service.request("refuse", "delete a queue", LONG))
                 .isInstanceOf(ProcessException.class)
-                .hasMessage("the broker could not delete a queue: the queue is taken: choose another name");
+                .hasMessage("the broker could not delete a queue. See its output")
+                .extracting("lastLines")
+                .isEqualTo(List.of("the queue is taken: choose another name"));
     }
 
     @Test

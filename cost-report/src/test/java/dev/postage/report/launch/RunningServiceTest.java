@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +25,6 @@ final class RunningServiceTest {
 
     private final Cleanup cleanup = new Cleanup();
     private Duration limit = Duration.ofMinutes(1);
-    private Set<String> hidden = Set.of();
 
     @TempDir
     private Path folder;
@@ -49,7 +47,9 @@ final class RunningServiceTest {
     @Test
     void saysWhyAServiceIsNotReady() {
         assertThatThrownBy(() -> start("echo no database; exit 3", "", "up").awaitReady())
-                .hasMessageStartingWith("the service exited with code 3 before it was ready: it printed 'no database'");
+                .hasMessageStartingWith("the service exited with code 3 before it was ready: see its output")
+                .extracting("lastLines")
+                .isEqualTo(List.of("no database"));
         limit = Duration.ofMillis(100);
         assertThatThrownBy(() -> start(IDLE, "", "Started").awaitReady())
                 .hasMessageStartingWith("the service was not ready within 0.1 s: it has not printed");
@@ -73,26 +73,19 @@ final class RunningServiceTest {
     }
 
     @Test
-    void quotesAFailedLoadWithoutItsSecrets() {
+    void aFailedLoadsOutputStaysOutOfTheReason() {
         assertThatThrownBy(() -> start(IDLE, "echo denied $TOKEN password=opal; exit 22", "up")
                         .load(1, OptionalLong.empty()))
-                .hasMessageContaining("failed with exit code 22: it printed 'denied *** password=***'");
-    }
-
-    @Test
-    void quotesTheAddressThatALoadUses() {
-        // as with a port among the service's arguments
-        hidden = Set.of("48213", "7731");
-
-        assertThatThrownBy(() -> start(IDLE, "echo -b localhost:48213 refused 7731; exit 7", "up")
-                        .load(1, OptionalLong.empty()))
-                .hasMessageContaining("it printed '-b localhost:48213 refused ***'");
+                .hasMessageContaining("failed with exit code 22: see its output")
+                .hasMessageNotContaining("denied")
+                .extracting("lastLines")
+                .isEqualTo(List.of("denied sesame password=opal"));
     }
 
     private RunningService start(String script, String load, String ready) throws LaunchException {
         SortedMap<String, String> environment = new TreeMap<>(Map.of("PATH", System.getenv("PATH"), "TOKEN", "sesame"));
         return new RunningService(
-                new Command(List.of("/bin/sh", "-c", script), environment, folder).hiding(hidden),
+                new Command(List.of("/bin/sh", "-c", script), environment, folder),
                 new Load(load, ready),
                 RunningService.freePort(),
                 environment,

@@ -2,13 +2,13 @@ package dev.postage.report.cli.comparison;
 
 import dev.postage.report.cli.session.Session;
 import dev.postage.report.compare.libraries.Dependency;
-import dev.postage.report.files.libraries.Library;
 import dev.postage.report.compare.libraries.Maven;
 import dev.postage.report.compare.libraries.Repositories;
 import dev.postage.report.compare.releases.ClientProgram;
 import dev.postage.report.compare.releases.ReleaseMeasurements;
 import dev.postage.report.compare.sides.SideMeter;
 import dev.postage.report.config.selection.UsageException;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.launch.ScenarioPlan;

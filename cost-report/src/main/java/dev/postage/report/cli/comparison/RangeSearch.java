@@ -2,13 +2,13 @@ package dev.postage.report.cli.comparison;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.Invocation;
-import dev.postage.report.files.libraries.Version;
 import dev.postage.report.compare.releases.Bisection;
 import dev.postage.report.compare.releases.MeasuredRelease;
 import dev.postage.report.compare.releases.ReleaseMeasurements;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.text.MetricWords;
+import dev.postage.report.files.libraries.Version;
 import dev.postage.report.launch.LaunchException;
 import java.util.List;
 import java.util.Optional;

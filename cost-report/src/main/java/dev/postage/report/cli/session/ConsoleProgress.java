@@ -2,6 +2,7 @@ package dev.postage.report.cli.session;
 
 import dev.postage.report.compare.sides.Engines;
 import dev.postage.report.document.text.PlainText;
+import dev.postage.report.launch.FailureReason;
 import dev.postage.report.measure.PreviewListener;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
@@ -86,14 +87,16 @@ public final class ConsoleProgress implements Engines.Display, PreviewListener {
 
     @Override
     public synchronized void failed(String scenario, List<String> lastLines) {
-        if (!quoted.test(scenario)
-                || !(console.isVerbose() || console.progress().hasRoomFor(lastLines.size()))) {
+        if (!quoted.test(scenario)) {
             return;
         }
         if (severalScenarios && !lastLines.isEmpty()) {
             console.err().println("Last output of " + PlainText.printable(scenario) + ":");
         }
-        Console.quote(console.err(), lastLines);
+        boolean whole = console.isVerbose() || console.progress().hasRoomFor(lastLines.size());
+        Console.quote(
+                console.err(),
+                whole ? lastLines : FailureReason.line(lastLines).stream().toList());
     }
 
     @Override

@@ -86,7 +86,7 @@ public final class Progress implements Steps {
         }
     }
 
-    /** Whether to quote so many lines of a failed program. Many failures must not bury the report, which has their reasons. */
+    /** Whether to quote so many lines of a failed program. Many failures must not bury the report. */
     synchronized boolean hasRoomFor(int lines) {
         boolean room = quoted < QUOTED_LINES;
         quoted += lines;

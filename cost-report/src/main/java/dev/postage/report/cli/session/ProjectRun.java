@@ -93,7 +93,8 @@ public record ProjectRun(Console console, Cleanup cleanup, List<String> buildArg
         JudgedSuite judged = new SuiteJudge(Optional.empty(), List.of()).judge(counted.suite());
         ReportDocument report = ReportDocument.of(TestSuite.of(judged, false, Optional.of(lines)));
         if (counted.failure().isPresent()) {
-            Failed rest = new Failed("some tests", counted.failure().get().replace('\n', ' '));
+            console.note(counted.failure().get());
+            Failed rest = new Failed("some tests", "the build failed. See its errors in the log");
             report = ReportDocument.merged(new TreeMap<>(
                     Map.of("tests", report, "build", ReportDocument.of(new Report(List.of(rest), false)))));
         }

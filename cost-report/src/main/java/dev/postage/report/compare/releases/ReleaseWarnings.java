@@ -10,12 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Warns that a program may do different work with two releases, or that counts cannot explain a slowdown. */
 record ReleaseWarnings(MeasuredRelease before, MeasuredRelease after) {
-    private static final int LONGEST = 200;
-
     /**
      * One sentence for each warning.
      *
@@ -23,14 +20,9 @@ record ReleaseWarnings(MeasuredRelease before, MeasuredRelease after) {
      */
     List<String> sentences(boolean reported) {
         List<String> all = new ArrayList<>();
-        List<String> more = without(comparableOutput(after), before.printed());
-        List<String> less = without(comparableOutput(before), after.printed());
-        if (!more.isEmpty() || !less.isEmpty()) {
-            all.add("The program's output differs, so it may do different work: "
-                    + Stream.of(quoted(less, before), quoted(more, after))
-                            .filter(text -> !text.isEmpty())
-                            .collect(Collectors.joining(", "))
-                    + ".");
+        if (!before.printed().containsAll(comparableOutput(after))
+                || !after.printed().containsAll(comparableOutput(before))) {
+            all.add("The program's output differs, so it may do different work. To see it, add --show-output.");
         }
         exceptionsOnlyWith(after, before).ifPresent(all::add);
         exceptionsOnlyWith(before, after).ifPresent(all::add);
@@ -52,21 +44,6 @@ record ReleaseWarnings(MeasuredRelease before, MeasuredRelease after) {
         return release.cost().sizes().samples().stream()
                 .map(SizeSample::messages)
                 .toList();
-    }
-
-    private static List<String> without(List<String> some, List<String> others) {
-        List<String> left = new ArrayList<>(some);
-        left.removeAll(others);
-        return left;
-    }
-
-    private static String quoted(List<String> lines, MeasuredRelease release) {
-        if (lines.isEmpty()) {
-            return "";
-        }
-        String line = lines.get(0).strip();
-        return "'" + (line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...") + "' with "
-                + release.version();
     }
 
     /** Names the exceptions that messages create with one release but not with the other. */

@@ -1,6 +1,5 @@
 package dev.postage.report.launch.process;
 
-import dev.postage.report.files.SecretMask;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,11 +17,10 @@ final class OutputPump {
 
     static final Executor AFTER_DRAINING = CompletableFuture.delayedExecutor(DRAIN_LIMIT_MS, TimeUnit.MILLISECONDS);
 
-    private final OutputTail tail;
+    private final OutputTail tail = new OutputTail();
     private final Thread reader;
 
-    private OutputPump(InputStream output, OutputStream copy, SecretMask mask, Runnable atEnd) {
-        tail = new OutputTail(mask);
+    private OutputPump(InputStream output, OutputStream copy, Runnable atEnd) {
         reader = new Thread(() -> pump(output, copy, atEnd), "process output");
         reader.setDaemon(true);
     }
@@ -31,11 +29,10 @@ final class OutputPump {
      * Starts the thread.
      *
      * @param copy receives every byte
-     * @param mask applies to the tail
      * @param atEnd runs when the output has ended
      */
-    static OutputPump start(InputStream output, OutputStream copy, SecretMask mask, Runnable atEnd) {
-        OutputPump pump = new OutputPump(output, copy, mask, atEnd);
+    static OutputPump start(InputStream output, OutputStream copy, Runnable atEnd) {
+        OutputPump pump = new OutputPump(output, copy, atEnd);
         pump.reader.start();
         return pump;
     }

@@ -29,7 +29,9 @@ final class ReleaseWarningsTest {
         assertThat(new ReleaseWarnings(before, release(200, "2", "800")).sentences(true))
                 .hasSize(1);
         assertThat(new ReleaseWarnings(before, release(10, "1", "21")).sentences(true))
-                .hasSize(1);
+                .singleElement()
+                .asString()
+                .doesNotContain("20", "21");
     }
 
     private static MeasuredRelease release(long messagesAtSmallerSize, String... printed) throws RunException {
