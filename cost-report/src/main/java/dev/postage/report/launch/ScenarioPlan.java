@@ -1,6 +1,7 @@
 package dev.postage.report.launch;
 
 import dev.postage.report.launch.classpath.OwnPackages;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.ThreadFilter;
 import java.util.List;
 import java.util.Map;
@@ -340,9 +341,14 @@ public record ScenarioPlan(
         return program.mentions(QUEUE);
     }
 
-    /** The packages of the program's own code, as {@link OwnPackages#of} lists them. */
+    /** The packages of the program's own code, as {@link OwnPackages#entries} lists them. */
     public String ownPackages(OwnPackages finder) {
-        return finder.of(
+        return codeEntries(finder).get(Fingerprint.PACKAGES);
+    }
+
+    /** The entries of its fingerprint that list its own packages and its libraries. */
+    public Map<String, String> codeEntries(OwnPackages finder) {
+        return finder.entries(
                 program.classPath(),
                 isTest()
                         ? Optional.of(name)

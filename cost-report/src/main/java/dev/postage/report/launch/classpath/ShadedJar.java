@@ -70,7 +70,8 @@ record ShadedJar(CodeSource jar, List<String> starts, Optional<Artifact> artifac
                         .orElseGet(() -> ClassPrefixes.organisation(name)));
     }
 
-    private Stream<Artifact> libraries() {
+    /** The artifacts in it that are not the project's. */
+    Stream<Artifact> libraries() {
         return jar.artifacts().stream()
                 .filter(other -> artifact.filter(other::isReleasedWith).isEmpty());
     }
