@@ -16,6 +16,7 @@ import dev.postage.report.runs.Redaction;
 import dev.postage.report.runs.Run;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -48,7 +49,7 @@ final class RunConditions {
      * @param plan with the program's placeholders
      * @param filled the program as it ran
      * @param base the patched classes, if any, whose folder has a different name each time
-     * @param ownPackages the value for {@link Fingerprint#PACKAGES}
+     * @param code the entries that list the own packages and the libraries
      * @throws IOException if standard input cannot be read, or if intrinsics may have replaced counted methods
      */
     public static Run addTo(
@@ -58,7 +59,7 @@ final class RunConditions {
             Program filled,
             Optional<PatchedJdk> base,
             String classPathDigest,
-            String ownPackages)
+            Map<String, String> code)
             throws IOException {
         List<String> intrinsics = JvmCommands.intrinsics(jvm);
         TreeMap<String, String> entries =
@@ -70,7 +71,7 @@ final class RunConditions {
         }
         entries.put(Fingerprint.PROGRAM + "classPath", classPathDigest);
         entries.put(PlatformChange.PROGRAM_DIGEST, classPathDigest.substring(0, SHORT_DIGEST_DIGITS));
-        entries.put(Fingerprint.PACKAGES, ownPackages);
+        entries.putAll(code);
         entries.putAll(InputConditions.of(plan.program()));
         if (plan.isService() && !plan.sizes().isEmpty()) {
             // its total and its background have no curves from which a baseline could tell the sizes

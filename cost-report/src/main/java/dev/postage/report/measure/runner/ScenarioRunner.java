@@ -294,7 +294,7 @@ public final class ScenarioRunner {
                     program,
                     Optional.of(shared.jdk(plan.clock())),
                     shared.classPathDigest(program),
-                    shared.ownPackages(plan));
+                    shared.codeEntries(plan));
         } catch (NoSuchFileException e) {
             throw LaunchFailures.of(
                     FailureReason.kind(lastLines),

@@ -14,6 +14,7 @@ import dev.postage.report.launch.Sizes;
 import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.launch.process.Command;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.RowRules;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
@@ -144,7 +145,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
 
     /** If no package is known, the agent goes by the main class. */
     private List<String> ownCode(ScenarioPlan plan) {
-        String packages = shared.ownPackages(plan);
+        String packages = shared.codeEntries(plan).get(Fingerprint.PACKAGES);
         return packages.isEmpty()
                 ? List.of()
                 : List.of((ClassPrefixes.UNNAMED_PACKAGE + " " + packages).split(" ", -1));
@@ -195,7 +196,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
                                 program,
                                 Optional.empty(),
                                 shared.classPathDigest(program),
-                                shared.ownPackages(plan))
+                                shared.codeEntries(plan))
                         .withFingerprint(Map.of(RowRules.VERSION_ENTRY, Integer.toString(rowsVersion(plan))));
                 snapshots.add(ServiceSnapshot.of(raw, process));
             }

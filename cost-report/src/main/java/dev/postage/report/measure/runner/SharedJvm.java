@@ -132,7 +132,7 @@ final class SharedJvm implements AutoCloseable {
                 test.program(),
                 Optional.of(shared.jdk(test.clock())),
                 shared.classPathDigest(test.program()),
-                shared.ownPackages(test));
+                shared.codeEntries(test));
     }
 
     /** The contacts with the outside world of all its tests so far. */

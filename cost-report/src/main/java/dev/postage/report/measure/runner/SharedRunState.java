@@ -39,7 +39,7 @@ public final class SharedRunState {
         try {
             jdk(plan.clock());
             classPathDigest(plan.program());
-            ownPackages(plan);
+            codeEntries(plan);
         } catch (LaunchException | IOException e) {
             // the run tries again, and reports the failure with the scenario's name
         }
@@ -49,7 +49,7 @@ public final class SharedRunState {
     void readClassPathAhead(ScenarioPlan plan) {
         // the task swallows a failure, which the run meets again and reports
         Thread reader =
-                new Thread(new FutureTask<>(() -> classPathDigest(plan.program()) + ownPackages(plan)), "class path");
+                new Thread(new FutureTask<>(() -> classPathDigest(plan.program()) + codeEntries(plan)), "class path");
         reader.setDaemon(true);
         reader.start();
     }
@@ -66,8 +66,8 @@ public final class SharedRunState {
         return digests.remembered(program.classPath());
     }
 
-    String ownPackages(ScenarioPlan plan) {
-        return plan.ownPackages(ownPackages);
+    Map<String, String> codeEntries(ScenarioPlan plan) {
+        return plan.codeEntries(ownPackages);
     }
 
     synchronized PatchedJdk jdk(Clock clock) throws LaunchException, InterruptedException {
