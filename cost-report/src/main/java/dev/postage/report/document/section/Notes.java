@@ -40,6 +40,7 @@ final class Notes {
     static Content warnings(ReportDocument report) {
         // a failure may have room for only the first few
         return new Content()
+                .items(Tone.WARNING, TimeNotes.nativeChanges(report))
                 .items(Tone.WARNING, AccountNotes.brief(report))
                 .items(Tone.WARNING, ofSuites(report, suite -> suite.outcome() == ExitCode.NOT_COMPARABLE))
                 .items(Tone.WARNING, report.suites().isEmpty() ? List.of() : UpgradeSections.warnings(report))

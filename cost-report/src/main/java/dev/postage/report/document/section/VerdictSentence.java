@@ -18,6 +18,7 @@ import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.document.text.Headline;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
+import dev.postage.report.document.text.TimeNotes;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.accept.Acceptance;
@@ -40,8 +41,10 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
             case LIMIT_BREACHED -> failure().in(Tone.BAD);
             case NOT_COMPARABLE -> Text.of("No verdict: " + obstacle()).in(Tone.WARNING);
             case IMPROVED ->
-                Text.of("Improved: messages cost less than before")
-                        .in(unchecked().isPresent() ? Tone.WARNING : Tone.IMPROVED);
+                Text.of(nativeChange()
+                                .map(change -> "Less work is counted, but " + change)
+                                .orElse("Improved: messages cost less than before"))
+                        .in(unchecked().or(this::nativeChange).isPresent() ? Tone.WARNING : Tone.IMPROVED);
             default -> error().in(Tone.BAD);
         };
     }
@@ -55,7 +58,10 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                 && report.upgrade().isEmpty()) {
             return Text.of("Nothing was measured").in(Tone.STRONG);
         }
-        Optional<Text> warning = suspiciousGrowth().or(() -> unchecked().map(Text::of));
+        Optional<Text> warning = nativeChange()
+                .map(Text::of)
+                .or(this::suspiciousGrowth)
+                .or(() -> unchecked().map(Text::of));
         Optional<Text> ofShard = ShardResult.in(report)
                 .map(shard ->
                         Text.of("No verdict yet: this is only " + shard.id()).in(Tone.STRONG));
@@ -88,6 +94,12 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                 .filter(row -> row.growth().isPresent())
                 .findFirst()
                 .map(row -> Text.of("an edited test costs much more"));
+    }
+
+    private Optional<String> nativeChange() {
+        return report.measured().stream()
+                .flatMap(measured -> TimeNotes.nativeChange(measured).stream())
+                .findFirst();
     }
 
     private boolean hasNoLimits() {

@@ -24,11 +24,17 @@ public final class Headline {
     /** For a scenario that broke a limit: {@code each message does 7.1 times the work (about 38 µs -> 220 µs)}. */
     public static String of(Measured measured) {
         LimitCheck worst = Breaches.ranked(measured).get(0);
-        return clause(worst) + (isMoreWork(worst) ? time(measured) : workAndTime(measured));
+        return TimeNotes.nativeChange(measured)
+                .map(change -> change + ", and " + clause(worst, /* withRatio= */ false))
+                .orElseGet(() -> clause(worst) + (isMoreWork(worst) ? time(measured) : workAndTime(measured)));
     }
 
     /** Continues a sentence with the growth in work and estimated time; empty if there is none to speak of. */
     public static String workAndTime(Measured measured) {
+        Optional<String> nativeChange = TimeNotes.nativeChange(measured);
+        if (nativeChange.isPresent()) {
+            return ", but " + nativeChange.get();
+        }
         return Breaches.ranked(measured).stream()
                         .filter(check ->
                                 isMoreWork(check) && check.limit().measure().phase() == Phase.STEADY)
@@ -40,6 +46,10 @@ public final class Headline {
 
     /** What one broken limit means: {@code each message waits for 6 round trips instead of 5}. */
     public static String clause(LimitCheck check) {
+        return clause(check, /* withRatio= */ true);
+    }
+
+    private static String clause(LimitCheck check, boolean withRatio) {
         Measure measure = check.limit().measure();
         if (check.classes().isPresent()) {
             return "the growth in " + MetricWords.name(measure.id()) + " is "
@@ -51,7 +61,7 @@ public final class Headline {
             case RUN -> "a whole run ";
         };
         return subject
-                + (isMoreWork(check)
+                + (withRatio && isMoreWork(check)
                         ? "does " + work(check.actual(), check.before())
                         : predicate(check) + comparison(check));
     }
@@ -145,15 +155,13 @@ public final class Headline {
         if (worst.phase() != Phase.STEADY || !measured.steady().has(time)) {
             return "";
         }
-        // one call without a price can take longer than everything that has one
-        boolean unpriced = TimeNotes.unpricedWorkGrew(measured);
         Amount now = measured.steady().of(time);
         return MetricFormatter.before(measured, time)
                 .filter(before -> !worst.id().equals(time)
                         && before.compareTo(now) < 0
                         && !Durations.of(before).equals(Durations.of(now)))
                 .map(before -> (worst.id().type().isBuiltIn() ? " (CPU about " : " (about ") + Durations.of(before)
-                        + (unpriced ? " -> at least " : " -> ") + Durations.of(now) + ")")
-                .orElse(unpriced ? ", plus more native calls of unknown cost" : "");
+                        + " -> " + Durations.of(now) + ")")
+                .orElse("");
     }
 }

@@ -158,6 +158,9 @@ public final class MetricFormatter {
 
     /** The cost per message in the baseline; empty if that is not comparable or did not measure the metric. */
     public static Optional<Amount> before(Measured measured, MetricId metric) {
+        if (metric.type().isTime() && TimeNotes.nativeChange(measured).isPresent()) {
+            return Optional.empty();
+        }
         return measured.before().filter(before -> before.has(metric)).map(before -> before.of(metric));
     }
 

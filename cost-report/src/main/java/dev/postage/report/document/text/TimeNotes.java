@@ -25,6 +25,9 @@ public final class TimeNotes {
     /** A native method that fewer messages call is taken for housekeeping. */
     private static final Amount REGULAR = new Amount(1, 2);
 
+    /** Enough to notice if the other side has no such calls at all, as when every tenth message compresses a batch. */
+    private static final Amount OCCASIONAL = new Amount(1, 20);
+
     private TimeNotes() {}
 
     /** For example {@code Estimated time: about 86 µs per message.}; empty without an estimate. */
@@ -75,13 +78,31 @@ public final class TimeNotes {
                         + PlainText.abridged(methods, ", ", MAX_NAMED, "method") + ".");
     }
 
-    /** Whether messages regularly make more native calls without a price than they did in the baseline. */
-    static boolean unpricedWorkGrew(Measured measured) {
-        return part(measured, Work.UNPRICED)
-                .flatMap(part -> part.baseline()
-                        .map(before -> Numbers.value(part.quantity()).subtract(Numbers.value(before))))
-                .filter(more -> more.compareTo(Numbers.value(REGULAR)) >= 0)
-                .isPresent();
+    /**
+     * Says that native calls without a price have come or gone since the baseline; empty if they have not. One such
+     * call can take longer than all that is counted, so no ratio of the two costs is known.
+     */
+    public static Optional<String> nativeChange(Measured measured) {
+        Optional<TimeDetails.Part> calls = part(measured, Work.UNPRICED);
+        if (calls.isEmpty() || calls.get().baseline().isEmpty()) {
+            return Optional.empty();
+        }
+        BigDecimal before = Numbers.value(calls.get().baseline().orElseThrow());
+        BigDecimal now = Numbers.value(calls.get().quantity());
+        Amount notable = before.signum() == 0 || now.signum() == 0 ? OCCASIONAL : REGULAR;
+        if (now.subtract(before).abs().compareTo(Numbers.value(notable)) < 0) {
+            return Optional.empty();
+        }
+        return Optional.of("uncounted native work " + (now.compareTo(before) > 0 ? "was added" : "has gone"));
+    }
+
+    /** A line for each scenario that has a {@link #nativeChange}. */
+    public static List<String> nativeChanges(ReportDocument report) {
+        return ofEach(
+                report,
+                measured -> nativeChange(measured)
+                        .map(change -> "The counts cannot show whether messages got faster or slower, because " + change
+                                + "."));
     }
 
     private static Optional<TimeDetails.Part> part(Measured measured, Work work) {

@@ -178,21 +178,42 @@ final class TimeReportTest {
     }
 
     @Test
-    void theHeadlineGivesALowerBoundIfUnpricedCallsGrew() throws Exception {
+    void theHeadlineClaimsNoRatioIfUnpricedCallsHaveComeOrGone() throws Exception {
         Estimated before = copying(10_000).quantity(Work.UNPRICED, 1);
         Estimated now = copying(12_000).instructions(1_500);
 
         assertThat(TerminalReport.render(report(now.quantity(Work.UNPRICED, 1).after(before)), false))
                 .contains("50 % more work (about 10 µs -> 12 µs)");
-        assertThat(TerminalReport.render(report(now.quantity(Work.UNPRICED, 2).after(before)), false))
-                .contains("50 % more work (about 10 µs -> at least 12 µs)");
-        assertThat(TerminalReport.render(
-                        report(copying(10_000)
-                                .instructions(1_500)
-                                .quantity(Work.UNPRICED, 2)
-                                .after(before)),
-                        false))
-                .contains("50 % more work, plus more native calls of unknown cost");
+        ReportDocument more = report(now.quantity(Work.UNPRICED, 2).after(before));
+        assertThat(TerminalReport.render(more, false))
+                .startsWith(
+                        "Failed in raw: uncounted native work was added, and each message runs 1,500 instructions instead")
+                .doesNotContain("more work");
+        assertThat(TestOutput.render(more))
+                .contains(", but uncounted native work was added")
+                .doesNotContain("more work");
+        assertThat(TerminalReport.render(report(now.quantity(Work.UNPRICED, 0).after(before)), false))
+                .startsWith("Failed in raw: uncounted native work has gone");
+    }
+
+    @Test
+    void aPassClaimsNoGainIfNativeWorkHasCome() throws Exception {
+        Judged judged =
+                copying(1_000).instructions(10).quantity(Work.UNPRICED, 0.1).after(copying(10_000));
+
+        assertThat(TerminalReport.render(report(judged), false))
+                .startsWith("Passed, but uncounted native work was added.")
+                .contains("cannot show whether messages got faster or slower")
+                .doesNotContain("estimated time");
+        assertThat(TerminalReport.render(ReportDocument.of(new Report(List.of(judged), true)), false))
+                .startsWith("Less work is counted, but uncounted native work was added.");
+    }
+
+    @Test
+    void rareNativeCallsAreNoChange() throws Exception {
+        Judged judged = copying(10_000).quantity(Work.UNPRICED, 0.01).after(copying(10_000));
+
+        assertThat(TerminalReport.render(report(judged), false)).doesNotContain("uncounted native work");
     }
 
     @Test

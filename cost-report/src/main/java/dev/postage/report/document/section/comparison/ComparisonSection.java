@@ -90,10 +90,9 @@ public final class ComparisonSection {
                         MetricFormatter.compared(measured),
                         metric -> notable.contains(metric) || metric.type().isTime())
                 .stream()
-                .filter(metric -> measured.steady()
-                                .of(metric)
-                                .compareTo(measured.before().orElseThrow().of(metric))
-                        != 0)
+                .filter(metric -> MetricFormatter.before(measured, metric)
+                        .filter(before -> before.compareTo(measured.steady().of(metric)) != 0)
+                        .isPresent())
                 .toList();
     }
 
