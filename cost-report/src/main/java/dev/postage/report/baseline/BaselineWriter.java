@@ -10,6 +10,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.MethodKey;
 import java.util.Collection;
 import java.util.Comparator;
@@ -202,9 +203,14 @@ final class BaselineWriter {
     private static List<String> conditions(Recorded entry, boolean shareable) {
         return entry.fingerprint().entries().entrySet().stream()
                 .filter(condition -> !condition.getKey().startsWith(Fingerprint.PLACE))
-                .filter(condition -> !shareable || !EntryUpdate.isIncidental(condition.getKey()))
+                .filter(condition -> !shareable || isShareable(condition.getKey()))
                 .map(condition -> escape(condition.getKey()) + " " + escapeLast(condition.getValue()))
                 .toList();
+    }
+
+    /** The list of libraries is too long to repeat. */
+    private static boolean isShareable(String condition) {
+        return !EntryUpdate.isIncidental(condition) || condition.equals(Libraries.VERSIONS);
     }
 
     private static List<String> shared(Collection<Recorded> entries, Function<Recorded, List<String>> items) {

@@ -10,6 +10,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Operations;
@@ -91,6 +92,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         entries.keySet()
                 .retainAll(Set.of(
                         Fingerprint.PACKAGES,
+                        Libraries.VERSIONS,
                         Operations.SPIN_CHECKED,
                         Observations.DATE,
                         Observations.SOCKET_OPTIONS,

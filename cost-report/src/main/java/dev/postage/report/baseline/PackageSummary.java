@@ -4,6 +4,7 @@ import dev.postage.report.cost.Owners;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Operations;
@@ -42,6 +43,7 @@ final class PackageSummary {
     /** What a summary keeps about the program, besides its places. The rest changes with every build. */
     private static final Set<String> STABLE = Set.of(
             Fingerprint.PACKAGES,
+            Libraries.VERSIONS,
             Fingerprint.EXPECT,
             PlatformChange.PROGRAM_DIGEST,
             Observations.DATE,

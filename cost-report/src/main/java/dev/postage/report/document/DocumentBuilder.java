@@ -14,6 +14,7 @@ import dev.postage.report.cost.Surcharge;
 import dev.postage.report.document.Certainty.Sameness;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.runs.ByteCheck;
+import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.verdict.Failed;
@@ -24,6 +25,7 @@ import dev.postage.report.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Converts judged scenarios into a document. */
 final class DocumentBuilder {
@@ -47,7 +49,10 @@ final class DocumentBuilder {
     }
 
     private static Map<String, String> fingerprint(Judged judged) {
-        return judged.cost().runs().fingerprint().entries();
+        Map<String, String> entries =
+                new TreeMap<>(judged.cost().runs().fingerprint().entries());
+        entries.keySet().removeAll(List.of(Libraries.VERSIONS, Libraries.PACKAGES));
+        return entries;
     }
 
     private static ReportDocument.Entry entry(ScenarioResult result, Map<String, String> common) {

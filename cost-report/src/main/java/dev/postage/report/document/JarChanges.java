@@ -1,8 +1,15 @@
 package dev.postage.report.document;
 
-import dev.postage.report.files.libraries.Version;
-import dev.postage.report.files.libraries.Library;
+import dev.postage.report.baseline.Recorded;
 import dev.postage.report.files.libraries.Jar;
+import dev.postage.report.files.libraries.Library;
+import dev.postage.report.files.libraries.Version;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Libraries;
+import dev.postage.report.verdict.Judged;
+import dev.postage.report.verdict.LibrarySuspects;
+import dev.postage.report.verdict.Verdict;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +19,29 @@ import java.util.stream.Stream;
 
 /** Finds the jars that differ between two class paths. */
 public record JarChanges(List<Jar> before, List<Jar> after) {
+    /** The changes since the baseline that may be behind a breach, the likeliest first. */
+    static List<JarChange> behindBreach(Judged judged) {
+        Optional<Recorded> baseline = judged.comparable()
+                .filter(recorded -> recorded.fingerprint().entries().containsKey(Libraries.VERSIONS));
+        if (baseline.isEmpty() || !(judged.verdict() instanceof Verdict.Breach)) {
+            return List.of();
+        }
+        JarChanges changes = new JarChanges(
+                jars(baseline.get().fingerprint()), jars(judged.cost().runs().fingerprint()));
+        LibrarySuspects suspects = new LibrarySuspects(judged, baseline.get());
+        return changes.list(artifact -> true).stream()
+                .filter(change ->
+                        suspects.contains(change.artifact(), change.after().isEmpty()))
+                .sorted(Comparator.comparing(JarChange::artifact, suspects.order()))
+                .toList();
+    }
+
+    /** A fingerprint has neither groups nor files. */
+    private static List<Jar> jars(Fingerprint fingerprint) {
+        return Libraries.in(fingerprint, Libraries.VERSIONS).stream()
+                .map(jar -> new Jar(new Library("", jar.getKey(), ""), jar.getValue(), Path.of("")))
+                .toList();
+    }
 
     /**
      * All that differ: first those that were asked for, then by name.

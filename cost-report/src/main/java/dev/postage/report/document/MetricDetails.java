@@ -31,6 +31,7 @@ import java.util.Optional;
  * @param otherPlatform present if the baseline comes from another platform
  * @param notices large growth that breaks no limit
  * @param acceptances the causes of its growth, in a comparison of commits
+ * @param changedLibraries after a breach, the changes to libraries that may have caused it, the likeliest first
  */
 public record MetricDetails(
         Optional<PeerDetails> peers,
@@ -44,7 +45,8 @@ public record MetricDetails(
         Optional<OtherThreads> otherThreads,
         Optional<PlatformEffect> otherPlatform,
         @OmittedIfEmpty List<LargeGrowth> notices,
-        @OmittedIfEmpty List<Acceptance> acceptances) {
+        @OmittedIfEmpty List<Acceptance> acceptances,
+        @OmittedIfEmpty List<JarChange> changedLibraries) {
 
     static final MetricDetails NONE = new MetricDetails(
             Optional.empty(),
@@ -57,6 +59,7 @@ public record MetricDetails(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            List.of(),
             List.of(),
             List.of());
 
@@ -74,7 +77,8 @@ public record MetricDetails(
                 OtherThreads.of(judged.cost()),
                 ScenarioOnPlatform.of(judged).map(ScenarioOnPlatform::effect),
                 ScenarioBooks.notices(judged),
-                List.of());
+                List.of(),
+                JarChanges.behindBreach(judged));
     }
 
     MetricDetails with(List<Acceptance> causes) {
@@ -90,7 +94,8 @@ public record MetricDetails(
                 otherThreads,
                 otherPlatform,
                 notices,
-                causes);
+                causes,
+                changedLibraries);
     }
 
     static List<MetricId> metrics(List<Verdict.Obstacle.UnmeasuredMetric> unmeasured) {

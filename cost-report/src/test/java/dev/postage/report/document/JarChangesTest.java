@@ -2,9 +2,8 @@ package dev.postage.report.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.files.libraries.Library;
 import dev.postage.report.files.libraries.Jar;
-import dev.postage.report.document.JarChange;
+import dev.postage.report.files.libraries.Library;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;

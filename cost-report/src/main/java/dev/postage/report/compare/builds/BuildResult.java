@@ -1,9 +1,9 @@
 package dev.postage.report.compare.builds;
 
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.loops.DataMappings;
+import dev.postage.report.files.libraries.Jar;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package dev.postage.report.compare.builds;
 
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.WorkingCopy;
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.document.Shard;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.JavaHome;
 import dev.postage.report.launch.LaunchException;

@@ -1,8 +1,8 @@
 package dev.postage.report.compare.costtests;
 
 import dev.postage.report.compare.builds.BuiltModule;
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
+import dev.postage.report.files.libraries.Jar;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.postage.report.compare.libraries;
 
-import dev.postage.report.files.libraries.Library;
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.files.libraries.Jar;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;

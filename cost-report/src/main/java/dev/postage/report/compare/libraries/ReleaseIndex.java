@@ -1,8 +1,8 @@
 package dev.postage.report.compare.libraries;
 
-import dev.postage.report.files.libraries.Library;
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.libraries.DependencyResolver.Resolution;
+import dev.postage.report.files.libraries.Jar;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.postage.report.compare.libraries;
 
-import dev.postage.report.files.libraries.Library;
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.libraries.DependencyResolver.Resolution;
 import dev.postage.report.files.XmlFile;
+import dev.postage.report.files.libraries.Jar;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.postage.report.compare.releases;
 
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.launch.ScenarioPlan;
 import java.util.List;
 

@@ -1,7 +1,6 @@
 package dev.postage.report.compare.releases;
 
 import dev.postage.report.compare.libraries.ChangedPackages;
-import dev.postage.report.files.libraries.Version;
 import dev.postage.report.compare.sides.Engines;
 import dev.postage.report.compare.sides.Findings;
 import dev.postage.report.compare.sides.Side;
@@ -10,6 +9,7 @@ import dev.postage.report.compare.sides.TwoSides;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.files.libraries.Version;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.RunSeries;
 import dev.postage.report.verdict.Judged;

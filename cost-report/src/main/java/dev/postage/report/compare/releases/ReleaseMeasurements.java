@@ -1,9 +1,6 @@
 package dev.postage.report.compare.releases;
 
 import dev.postage.report.compare.libraries.Dependency;
-import dev.postage.report.files.libraries.Jar;
-import dev.postage.report.document.JarChanges;
-import dev.postage.report.files.libraries.Library;
 import dev.postage.report.compare.libraries.Repositories;
 import dev.postage.report.compare.sides.Side;
 import dev.postage.report.compare.sides.SideMeter;
@@ -11,8 +8,11 @@ import dev.postage.report.compare.tools.Compiler;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.config.selection.Benchmarks;
 import dev.postage.report.config.selection.ScenarioSelection;
+import dev.postage.report.document.JarChanges;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.document.text.IncomparabilityFormatter;
+import dev.postage.report.files.libraries.Jar;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;

@@ -1,13 +1,13 @@
 package dev.postage.report.compare.suites;
 
 import dev.postage.report.compare.builds.BuiltModule;
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.changes.Edits;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.tests.AllowedTests;
 import dev.postage.report.cost.code.tests.TestPorter;
 import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.cause.BaseCommit;
 import java.io.IOException;

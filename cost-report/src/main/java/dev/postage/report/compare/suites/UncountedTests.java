@@ -1,8 +1,8 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
+import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.account.MissingTests;

@@ -76,7 +76,7 @@ public final class TestSections {
 
     private static Content result(ReportDocument report, Measured measured, boolean verbose) {
         boolean breach = measured.verdict() == Word.BREACH;
-        Content content = Breaches.ranked(measured).isEmpty() ? new Content() : limits(measured);
+        Content content = Breaches.ranked(measured).isEmpty() ? new Content() : limits(report, measured);
         if (breach) {
             content.add(FailureSection.where(report, measured, verbose));
             Advice.toAccept(report, measured).ifPresent(content::paragraph);
@@ -100,7 +100,7 @@ public final class TestSections {
     }
 
     /** Build tools repeat the first line in their summary, so it says what is worst, and by how much. */
-    private static Content limits(Measured measured) {
+    private static Content limits(ReportDocument report, Measured measured) {
         List<LimitCheck> strictest = Breaches.strictest(Breaches.ranked(measured));
         List<Text> sentences = strictest.stream()
                 .map(check -> Text.of(breach(check, SizeSections.atSize(measured))))
@@ -109,6 +109,7 @@ public final class TestSections {
         int first = SizeDiagnosis.sentences(measured).isEmpty() ? 1 : 0;
         Content content = new Content();
         sentences.subList(0, first).forEach(worst -> content.paragraph(worst.plain() + Headline.workAndTime(measured)));
+        content.add(Diagnosis.libraries(report, measured));
         measured.culprits().lines().stream()
                 .flatMap(line -> LineFormatter.netChange(measured, line).stream())
                 .findFirst()

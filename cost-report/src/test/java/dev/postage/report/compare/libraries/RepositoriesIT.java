@@ -3,8 +3,8 @@ package dev.postage.report.compare.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.postage.report.files.libraries.Library;
 import dev.postage.report.files.libraries.Jar;
+import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.Cleanup;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,12 +1,15 @@
 package dev.postage.report.document.section.diagnosis;
 
 import dev.postage.report.cost.Metric;
+import dev.postage.report.document.JarChange;
 import dev.postage.report.document.Measured;
+import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.layout.Content;
 import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.section.size.SizeDiagnosis;
 import dev.postage.report.document.text.Breaches;
+import dev.postage.report.document.text.PlainText;
 import dev.postage.report.verdict.LimitCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +25,23 @@ public final class Diagnosis {
             StatementChanges::first,
             ThreadGrowth::of);
 
+    private static final int MAX_LIBRARIES = 2;
+
     private Diagnosis() {}
+
+    /** Names the libraries that have changed, unless the report lists them anyway. It precedes {@link #of}. */
+    public static Content libraries(ReportDocument report, Measured measured) {
+        List<String> changes = measured.metricDetails().changedLibraries().stream()
+                .map(JarChange::toString)
+                .toList();
+        if (changes.isEmpty()
+                || report.upgrade().filter(upgrade -> !upgrade.jars().isEmpty()).isPresent()) {
+            return new Content();
+        }
+        return new Content()
+                .paragraph(
+                        "Changed since the baseline: " + PlainText.abridged(changes, ", ", MAX_LIBRARIES, "jar") + ".");
+    }
 
     public static Content of(Measured measured) {
         boolean lockLeads = SharedLocks.lead(measured);

@@ -62,7 +62,8 @@ public final class FailureSection {
 
     private static Content breach(ReportDocument report, Measured measured, boolean verbose, boolean headed) {
         List<LimitCheck> broken = Breaches.ranked(measured);
-        Content limits = Diagnosis.of(measured)
+        Content limits = Diagnosis.libraries(report, measured)
+                .add(Diagnosis.of(measured))
                 .gap()
                 .add(LimitSections.broken(broken, Sides.of(report, measured), SizeSections.atSize(measured)))
                 .add(Diagnosis.sideEffects(measured));
