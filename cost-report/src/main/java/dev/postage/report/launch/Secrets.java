@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Collects the values that a build or another tool is given and that could be secrets, to hide them wherever Postage quotes its
- * output. Quotes must stay readable, so addresses, short words, dates and existing files are shown as well as the values that
+ * Collects the values that a tool is given and that could be secrets, to hide them wherever Postage quotes its output.
+ * Quotes must stay readable, so addresses, short words, dates and existing files are shown as well as the values that
  * {@link Redaction} keeps. Not thread-safe.
  */
 public final class Secrets {

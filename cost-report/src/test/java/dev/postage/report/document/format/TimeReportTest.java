@@ -186,8 +186,7 @@ final class TimeReportTest {
                 .contains("50 % more work (about 10 µs -> 12 µs)");
         ReportDocument more = report(now.quantity(Work.UNPRICED, 2).after(before));
         assertThat(TerminalReport.render(more, false))
-                .startsWith(
-                        "Failed in raw: uncounted native work was added, and each message runs 1,500 instructions instead")
+                .startsWith("Failed in raw: uncounted native work was added, and each message runs 1,500 instructions")
                 .doesNotContain("more work");
         assertThat(TestOutput.render(more))
                 .contains(", but uncounted native work was added")
