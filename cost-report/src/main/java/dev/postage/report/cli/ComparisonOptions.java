@@ -15,6 +15,7 @@ import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.config.selection.Requests;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.document.Shard;
+import dev.postage.report.launch.Secrets;
 import dev.postage.report.measure.MessageCount;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.verdict.ScopedLimit;
@@ -113,12 +114,10 @@ final class ComparisonOptions {
     ComparisonRun run(LaunchingCommand command, DocumentWriter writer, MessageCount messages) throws IOException {
         writer.requireWritable();
         List<String> all = command.spec.root().commandLine().getParseResult().expandedArgs();
+        Secrets secrets = Secrets.inCommandLine(all, command.console.directory());
+        Invocation typed = new Invocation(all.stream().map(secrets::hideIn).toList());
         return new ComparisonRun(
-                jvmOptions.session(command.console, command.cleanup),
-                writer,
-                messages,
-                timed.isSet(),
-                new Invocation(all));
+                jvmOptions.session(command.console, command.cleanup), writer, messages, timed.isSet(), typed);
     }
 
     /** @param usual what is measured without {@code --tests} */

@@ -8,6 +8,7 @@ import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.files.Spelling;
 import dev.postage.report.launch.LaunchException;
+import dev.postage.report.launch.Secrets;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LimitException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,20 +51,32 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
             console.note(Typos.unknownCommand(unmatched.getUnmatched().get(0), commands(command)));
         } else if (unknown.isPresent()) {
             // its value would otherwise be blamed, as an argument that nobody asked for
-            console.note(Typos.message(unknown.get(), options(command)));
+            String message = Typos.message(unknown.get(), options(command));
+            boolean typo = Spelling.nearest(unknown.get(), options(command)).isPresent();
+            console.note(typo ? message : secrets(command, arguments).hideIn(message));
         } else if (failure.getArgSpec() != null
                 && failure.getArgSpec().isPositional()
                 && options(command).contains("--scenario")) {
-            console.note("'" + failure.getValue()
-                    + "' is not a number of messages. To select a scenario, use --scenario NAME");
+            console.note(secrets(command, arguments)
+                    .hideIn("'" + failure.getValue()
+                            + "' is not a number of messages. To select a scenario, use --scenario NAME"));
         } else {
-            console.note(failure.getMessage());
+            console.note(secrets(command, arguments).hideIn(failure.getMessage()));
             if (failure instanceof UnmatchedArgumentException) {
                 Stream.of(command.getCommandSpec().usageMessage().customSynopsis())
                         .forEach(synopsis -> err.println("Usage: " + synopsis.strip()));
             }
         }
         return wrongUsage(command);
+    }
+
+    /** Words that Postage does not understand may have been meant for the program. */
+    private Secrets secrets(CommandLine command, String[] arguments) {
+        Secrets secrets = Secrets.inCommandLine(List.of(arguments), console.directory());
+        if (Typos.unknownOption(command).isPresent()) {
+            secrets.addArguments(command.getUnmatchedArguments());
+        }
+        return secrets;
     }
 
     private int wrongUsage(CommandLine command) {
@@ -112,7 +126,8 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
         if (failure instanceof UsageException
                 || failure instanceof DocumentException
                 || failure instanceof LimitException) {
-            console.note(failure.getMessage());
+            console.note(Secrets.inCommandLine(arguments.originalArgs(), console.directory())
+                    .hideIn(failure.getMessage()));
             return wrongUsage(command);
         }
         if (failure instanceof ConfigurationException || failure instanceof OutsideEffects.RefusedException) {

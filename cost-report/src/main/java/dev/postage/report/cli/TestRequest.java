@@ -72,7 +72,7 @@ final class TestRequest {
         Sizes sizes = sizes();
         List<String> words = all("word");
         if (!sizes.isEmpty()) {
-            // the file of system properties stays last, where the measured JVM looks for it
+            // the file of system properties stays last, where it is searched for secrets
             words.add(words.size() - 1, ScenarioPlan.SIZE);
         }
         return new ScenarioPlan(

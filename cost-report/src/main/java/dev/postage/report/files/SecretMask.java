@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Hides secrets in text that Postage quotes, such as the errors of a failed build.
+ * Hides secrets in text that Postage quotes, such as the output of a failed program.
  *
  * @param secrets none of them empty; the user information and the query of any URL are hidden too
  */

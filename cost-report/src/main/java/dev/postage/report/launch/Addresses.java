@@ -68,11 +68,16 @@ final class Addresses {
     }
 
     private static boolean isHostOrPort(String name, String value) {
-        return CERTAIN.matcher(value).matches()
+        return isCertain(value)
                 || (name.isEmpty() && LIKELY.matcher(value).matches())
                 || (HOST_SETTING.matcher(name).matches()
                         && POSSIBLE.matcher(value).matches())
                 || (PORT_SETTING.matcher(name).matches() && value.matches("\\d{1,5}"));
+    }
+
+    /** Whether the text is {@code localhost} or an IP address, with or without a port. */
+    static boolean isCertain(String text) {
+        return CERTAIN.matcher(text).matches();
     }
 
     /** The ports of the URLs and IP addresses in a text. */

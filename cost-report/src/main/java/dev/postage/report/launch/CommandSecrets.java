@@ -1,7 +1,10 @@
 package dev.postage.report.launch;
 
 import dev.postage.report.runs.Redaction;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -89,5 +92,20 @@ public final class CommandSecrets {
                                                 part.start() < variable.start() && variable.start() < part.end())
                         ? "$0"
                         : "\0");
+    }
+
+    /** Those, and the ones in the variables that the command can read. */
+    static Set<String> in(String text, Map<String, String> environment, Path directory) {
+        Secrets inherited = Secrets.inEnvironment(environment, directory);
+        VARIABLE.matcher(text)
+                .results()
+                .map(variable -> variable.group(1))
+                .filter(environment::containsKey)
+                .forEach(name -> inherited.addArguments(List.of(name + "=" + environment.get(name))));
+        Set<String> all = new HashSet<>(in(text));
+        // the options that give curl a cookie or a user give other clients their server
+        all.removeIf(Addresses::isCertain);
+        all.addAll(inherited.mask().secrets());
+        return all;
     }
 }

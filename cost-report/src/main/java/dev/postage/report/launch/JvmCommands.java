@@ -79,6 +79,11 @@ public final class JvmCommands {
         words.addAll(resolved.words());
         SortedMap<String, String> all = new TreeMap<>(variables);
         all.putAll(resolved.inputs().environment(environment));
-        return new Command(words, all, program.directory(), program.inputs().file(program.directory()));
+        return new Command(
+                words,
+                all,
+                program.directory(),
+                program.inputs().file(program.directory()),
+                Secrets.of(resolved, environment).mask());
     }
 }

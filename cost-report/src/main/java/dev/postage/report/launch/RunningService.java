@@ -65,7 +65,12 @@ public final class RunningService implements AutoCloseable {
         if (readiness instanceof Readiness.Port awaited) {
             ports.add(awaited.number());
         }
-        command = service;
+        // either process may print what it got from the other
+        command = service.hiding(CommandSecrets.in(
+                        String.join("\n", load.command(), load.ready(), planned.ready()),
+                        environment,
+                        service.directory()))
+                .showing(ports.stream().map(String::valueOf).toList());
         readiness.requireVacant();
         process = Processes.start(command, readiness.watching(copy), launcher.cleanup());
     }
@@ -111,7 +116,8 @@ public final class RunningService implements AutoCloseable {
         if (size.isPresent() && !load.takesSize()) {
             throw new LaunchException("the load command must contain {size} if the scenario has sizes");
         }
-        Command shell = new Command(load.words(n, size), new TreeMap<>(environment), command.directory());
+        Command shell = new Command(
+                load.words(n, size), new TreeMap<>(environment), command.directory(), Optional.empty(), command.mask());
         long startNs = System.nanoTime();
         try (Cleanup.Held<ChildProcess> running = Processes.start(shell, copy, launcher.cleanup())) {
             while (!running.value().exitsWithin(POLL) && !isOverdue(startNs)) {

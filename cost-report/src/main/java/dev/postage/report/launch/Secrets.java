@@ -3,19 +3,25 @@ package dev.postage.report.launch;
 import dev.postage.agent.counts.NameMask;
 import dev.postage.report.files.SecretMask;
 import dev.postage.report.launch.classpath.IndirectOptions;
+import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.runs.Redaction;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Collects the values that a tool is given and that could be secrets, to hide them wherever Postage quotes its output.
- * Quotes must stay readable, so addresses, short words, dates and existing files are shown as well as the values that
+ * Collects the values that a program is given and that could be secrets, to hide them wherever Postage quotes the program or
+ * its command line. Quotes must stay readable, so addresses, short words, dates and existing files are shown as well as the values that
  * {@link Redaction} keeps. Not thread-safe.
  */
 public final class Secrets {
@@ -30,13 +36,20 @@ public final class Secrets {
             "(?<![\\w.-])(?=([\\w.-]++)[\"']?[ \\t]*+[=:][ \\t]*+(?:[\"']([^\"'\\n]++)|([^\\s\"']++)))");
 
     private static final Pattern PASSWORD = Pattern.compile("(?:://[^\\s:/]*:|jdbc:oracle:\\w+:\\w+/)(\\S+)@");
-    /** A build inherits hundreds of values, and hiding every version and size among them would garble its messages. */
+    private static final Pattern JVM_OPTION = Pattern.compile("-(D|X|javaagent:|agent).*", Pattern.DOTALL);
+
+    /** The properties with which build tools select and configure tests. */
+    private static final Pattern TEST_SETTING = Pattern.compile("(it\\.)?test|((dev\\.)?postage|junit)\\..*");
+
+    /** A test inherits hundreds of values, and hiding every version and size among them would garble its messages. */
     private static final Pattern COMMONPLACE = Pattern.compile(".{0,5}|\\d+\\.\\d.*");
 
     /** These name the project, its branches and the machine, which messages must be able to name too. */
     private static final Pattern PUBLIC_VARIABLE =
             Pattern.compile("(GITHUB|RUNNER|CI|BUILDKITE|CIRCLE|BITBUCKET|GIT|LC)_.*|(BRANCH|JOB(_BASE)?|HOST|LOG"
                     + "|USER)_?NAME|USER|LANG");
+
+    private static final int MAX_INPUT_BYTES = 16 * 1024;
 
     private final Path directory;
     private final Set<String> found = new HashSet<>();
@@ -47,6 +60,29 @@ public final class Secrets {
     /** @param directory what file names are relative to */
     public Secrets(Path directory) {
         this.directory = directory;
+    }
+
+    /** The secrets in the arguments of a Postage command, also if the {@code --} before the program is missing. */
+    public static Secrets inCommandLine(List<String> words, Path directory) {
+        Secrets secrets = new Secrets(directory);
+        int end = words.contains("--") ? words.indexOf("--") : words.size();
+        for (int i = 0; i < end; i++) {
+            String word = words.get(i);
+            String option = word.startsWith("-") || i == 0 ? word : words.get(i - 1) + "=" + word;
+            if (JVM_OPTION.matcher(word).matches()) {
+                secrets.addOption(word);
+            } else if (option.startsWith("--env=")
+                    && option.substring("--env=".length()).contains("=")) {
+                secrets.addArguments(List.of(option.substring("--env=".length())));
+            } else if (option.startsWith("--load=") || option.startsWith("--ready=")) {
+                secrets.found.addAll(CommandSecrets.in(option.substring(option.indexOf('=') + 1)));
+            } else if (option.startsWith("--prepare=")) {
+                secrets.addCommand(option.substring(option.indexOf('=') + 1));
+            } else if (option.startsWith("--broker=")) {
+                secrets.addParts(option.substring(option.indexOf('=') + 1));
+            }
+        }
+        return secrets.addJavaArguments(words.subList(Math.min(end + 1, words.size()), words.size()));
     }
 
     /** The secrets that a tool may print: any value that it inherits could be one, whatever its variable is called. */
@@ -69,6 +105,20 @@ public final class Secrets {
         return secrets;
     }
 
+    /**
+     * @param environment this process's environment
+     * @throws LaunchException if an input of the program is missing
+     */
+    static Secrets of(Program program, Map<String, String> environment) throws LaunchException {
+        Secrets secrets = new Secrets(program.directory()).addJavaArguments(program.words());
+        Map<String, String> values = program.inputs().environment(environment);
+        IndirectOptions.inVariables(values).forEach(secrets::addOption);
+        program.inputs().variables().keySet().forEach(name -> secrets.add(name, values.get(name)));
+        program.inputs().others().forEach(secrets::addInherited);
+        program.inputs().file(program.directory()).ifPresent(secrets::addInput);
+        return secrets;
+    }
+
     /** Whether a value could be a secret, or an address that does not belong in a committed file. The name is empty if it has none. */
     public boolean isSecret(String name, String value) {
         if (value.isBlank()
@@ -83,14 +133,18 @@ public final class Secrets {
 
     /** The text without the secrets that were found. */
     public String hideIn(String text) {
-        Set<String> all = new HashSet<>(found);
-        all.addAll(possible);
-        return new SecretMask(all).apply(text);
+        return mask().apply(text);
     }
 
     /** Hides less than {@link #hideIn}, for the name of a test, or output that is still to be parsed. */
     public String hideCredentialsIn(String text) {
         return new SecretMask(found).applyToKnown(text);
+    }
+
+    SecretMask mask() {
+        Set<String> all = new HashSet<>(found);
+        all.addAll(possible);
+        return new SecretMask(all);
     }
 
     /** Adds arguments of the forms {@code VALUE}, {@code NAME=VALUE} and {@code --NAME VALUE}. */
@@ -123,9 +177,43 @@ public final class Secrets {
         PASSWORD.matcher(text).results().forEach(url -> addInherited("password", url.group(1)));
     }
 
+    private Secrets addJavaArguments(List<String> words) {
+        JavaArguments java = new JavaArguments(IndirectOptions.expanded(words, directory));
+        java.options().stream().filter(JVM_OPTION.asMatchPredicate()).forEach(this::addOption);
+        if (!words.contains(ScenarioPlan.TEST_MAIN_CLASS)) {
+            return addArguments(java.arguments());
+        }
+        addTestProperties(new File(words.get(words.size() - 1)));
+        return this;
+    }
+
     private void addOption(String option) {
         NamedValue setting = NamedValue.ofOption(option);
         add(setting.name(), setting.value());
+    }
+
+    private void addTestProperties(File file) {
+        Properties properties = new Properties();
+        try (InputStream in = Files.newInputStream(file.toPath())) {
+            properties.load(in);
+        } catch (IOException e) {
+            // a shared JVM starts without a test, and its output is not quoted
+            return;
+        }
+        properties.stringPropertyNames().stream()
+                .filter(TEST_SETTING.asMatchPredicate().negate())
+                .forEach(name -> addInherited(name, properties.getProperty(name)));
+    }
+
+    private void addInput(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            new String(in.readNBytes(MAX_INPUT_BYTES), StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(line -> add("", line));
+        } catch (IOException e) {
+            // the program cannot read it either
+            return;
+        }
     }
 
     private void addInherited(String name, String value) {

@@ -123,7 +123,8 @@ public record StartScript(ChildJvm jvm, ScenarioLauncher launcher, PrintStream c
                 Session.leading(words),
                 environment,
                 filled.directory(),
-                filled.inputs().file(filled.directory()));
+                filled.inputs().file(filled.directory()),
+                Secrets.of(filled, jvm.environment()).mask());
     }
 
     private static void requireUsable(String script, File file) throws LaunchException {

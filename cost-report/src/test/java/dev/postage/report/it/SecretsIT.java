@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A secret that is passed in every way appears in no file, and in the terminal only if the program prints it. */
+/** A secret that is passed in every way appears in no output and no file. */
 @Tag("ci")
 final class SecretsIT {
     private static final String SECRET = "madeup";
@@ -41,8 +41,11 @@ final class SecretsIT {
                 .contains("item sql.statements 1 select ? from orders\n", "-Dcolour=*** ", "-Dcache=true");
         run("count --baseline main --verbose --markdown comment.md" + RUNS).ends(0);
         assertThat(run("count --json failed.json" + RUNS, "fail").ends(1).err())
-                .contains("IllegalStateException: [" + SECRET);
-        assertThat(folder.resolve("failed.json")).content().contains("IllegalStateException");
+                .contains("IllegalStateException: [***, ***, ***, ***]");
+        assertThat(folder.resolve("failed.json"))
+                .content()
+                .contains("IllegalStateException")
+                .doesNotContain("[***");
         run("init" + RUNS).ends(0);
         run("profile 2000 -o profile.jfr").ends(0);
         CommandLineRun.of(folder, "merge", "saved.json", "failed.json", "-o", "report.html")
@@ -82,8 +85,7 @@ final class SecretsIT {
         words.addAll(List.of(arguments));
         CommandLineRun run = CommandLineRun.of(
                 folder, Map.of("TILL", secret + "k"), console -> console.execute(words.toArray(String[]::new)));
-        assertThat((run.out() + run.err()).lines().filter(line -> !line.startsWith("  | ")))
-                .noneMatch(line -> line.contains(SECRET));
+        assertThat(run.out() + run.err()).doesNotContain(SECRET);
         return run;
     }
 

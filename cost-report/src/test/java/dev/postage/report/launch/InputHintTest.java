@@ -2,6 +2,7 @@ package dev.postage.report.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.files.SecretMask;
 import dev.postage.report.launch.process.Command;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,8 @@ final class InputHintTest {
     private static final TreeMap<String, String> ENVIRONMENT = new TreeMap<>(Map.of("PATH", "/bin", "TZ", "UTC"));
 
     private static String hint(Optional<Path> input, String line) {
-        return InputHint.of(new Command(List.of("java"), ENVIRONMENT, Path.of(""), input), List.of(line));
+        return InputHint.of(
+                new Command(List.of("java"), ENVIRONMENT, Path.of(""), input, SecretMask.URLS), List.of(line));
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +26,7 @@ final class RunningServiceTest {
 
     private final Cleanup cleanup = new Cleanup();
     private Duration limit = Duration.ofMinutes(1);
+    private Set<String> hidden = Set.of();
 
     @TempDir
     private Path folder;
@@ -73,19 +75,30 @@ final class RunningServiceTest {
     }
 
     @Test
-    void aFailedLoadsOutputStaysOutOfTheReason() {
+    void quotesAFailedLoadWithoutItsSecrets() {
         assertThatThrownBy(() -> start(IDLE, "echo denied $TOKEN password=opal; exit 22", "up")
                         .load(1, OptionalLong.empty()))
                 .hasMessageContaining("failed with exit code 22: see its output")
                 .hasMessageNotContaining("denied")
                 .extracting("lastLines")
-                .isEqualTo(List.of("denied sesame password=opal"));
+                .isEqualTo(List.of("denied *** password=***"));
+    }
+
+    @Test
+    void quotesTheAddressThatALoadUses() {
+        // as with a port among the service's arguments
+        hidden = Set.of("48213", "7731");
+
+        assertThatThrownBy(() -> start(IDLE, "echo -b localhost:48213 refused 7731; exit 7", "up")
+                        .load(1, OptionalLong.empty()))
+                .extracting("lastLines")
+                .isEqualTo(List.of("-b localhost:48213 refused ***"));
     }
 
     private RunningService start(String script, String load, String ready) throws LaunchException {
         SortedMap<String, String> environment = new TreeMap<>(Map.of("PATH", System.getenv("PATH"), "TOKEN", "sesame"));
         return new RunningService(
-                new Command(List.of("/bin/sh", "-c", script), environment, folder),
+                new Command(List.of("/bin/sh", "-c", script), environment, folder).hiding(hidden),
                 new Load(load, ready),
                 RunningService.freePort(),
                 environment,

@@ -43,7 +43,8 @@ public final class ChildProcess implements AutoCloseable {
      */
     public static ChildProcess startHeld(Command command, PrintStream copy) throws ProcessException {
         ProcessTree tree = ProcessTree.start(command, /* watched= */ true);
-        return new ChildProcess(command, tree, OutputPump.start(tree.process().getInputStream(), copy, () -> {}));
+        return new ChildProcess(
+                command, tree, OutputPump.start(tree.process().getInputStream(), copy, command.mask(), () -> {}));
     }
 
     /** Lets a {@linkplain #startHeld held} process go on. The rest of its standard input is empty. */

@@ -1,9 +1,12 @@
 package dev.postage.report.launch.process;
 
+import dev.postage.report.files.SecretMask;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,8 +17,14 @@ import java.util.TreeMap;
  * @param environment its complete environment
  * @param directory its working directory
  * @param input the file to use as standard input; empty for a pipe from this process
+ * @param mask hides its secrets in the last lines of its output
  */
-public record Command(List<String> words, SortedMap<String, String> environment, Path directory, Optional<Path> input) {
+public record Command(
+        List<String> words,
+        SortedMap<String, String> environment,
+        Path directory,
+        Optional<Path> input,
+        SecretMask mask) {
 
     public Command {
         words = List.copyOf(words);
@@ -23,7 +32,21 @@ public record Command(List<String> words, SortedMap<String, String> environment,
     }
 
     public Command(List<String> words, SortedMap<String, String> environment, Path directory) {
-        this(words, environment, directory, Optional.empty());
+        this(words, environment, directory, Optional.empty(), SecretMask.URLS);
+    }
+
+    /** A copy whose mask also hides these secrets. */
+    public Command hiding(Set<String> secrets) {
+        Set<String> all = new HashSet<>(mask.secrets());
+        all.addAll(secrets);
+        return new Command(words, environment, directory, input, new SecretMask(all));
+    }
+
+    /** A copy whose mask leaves these texts readable. */
+    public Command showing(List<String> harmless) {
+        Set<String> rest = new HashSet<>(mask.secrets());
+        harmless.forEach(rest::remove);
+        return new Command(words, environment, directory, input, new SecretMask(rest));
     }
 
     ProcessBuilder builder() {

@@ -1,5 +1,6 @@
 package dev.postage.report.launch.process;
 
+import dev.postage.report.files.SecretMask;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,10 +18,11 @@ final class OutputPump {
 
     static final Executor AFTER_DRAINING = CompletableFuture.delayedExecutor(DRAIN_LIMIT_MS, TimeUnit.MILLISECONDS);
 
-    private final OutputTail tail = new OutputTail();
+    private final OutputTail tail;
     private final Thread reader;
 
-    private OutputPump(InputStream output, OutputStream copy, Runnable atEnd) {
+    private OutputPump(InputStream output, OutputStream copy, SecretMask mask, Runnable atEnd) {
+        tail = new OutputTail(mask);
         reader = new Thread(() -> pump(output, copy, atEnd), "process output");
         reader.setDaemon(true);
     }
@@ -29,10 +31,11 @@ final class OutputPump {
      * Starts the thread.
      *
      * @param copy receives every byte
+     * @param mask applies to the tail
      * @param atEnd runs when the output has ended
      */
-    static OutputPump start(InputStream output, OutputStream copy, Runnable atEnd) {
-        OutputPump pump = new OutputPump(output, copy, atEnd);
+    static OutputPump start(InputStream output, OutputStream copy, SecretMask mask, Runnable atEnd) {
+        OutputPump pump = new OutputPump(output, copy, mask, atEnd);
         pump.reader.start();
         return pump;
     }

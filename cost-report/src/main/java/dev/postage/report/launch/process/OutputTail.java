@@ -1,5 +1,6 @@
 package dev.postage.report.launch.process;
 
+import dev.postage.report.files.SecretMask;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -11,8 +12,16 @@ final class OutputTail {
     private static final int MAX_LINES = 30;
     private static final int MAX_LINE = 400;
 
+    /** Starts a line that names only code, although an argument may name the same. */
+    private static final String STACK_FRAME = "\tat ";
+
     private final byte[] ring = new byte[CAPACITY];
+    private final SecretMask mask;
     private long written;
+
+    OutputTail(SecretMask mask) {
+        this.mask = mask;
+    }
 
     /** Appends the first {@code length} bytes. */
     synchronized void add(byte[] bytes, int length) {
@@ -21,10 +30,11 @@ final class OutputTail {
         }
     }
 
-    /** The last lines, oldest first, blank ones left out, long ones cut. */
+    /** The last lines, oldest first, blank ones left out, secrets hidden, long ones cut. */
     synchronized List<String> lines() {
         List<String> lines = text().lines()
                 .filter(line -> !line.isBlank())
+                .map(line -> line.startsWith(STACK_FRAME) ? line : mask.apply(line))
                 .map(OutputTail::cut)
                 .toList();
         return List.copyOf(lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));

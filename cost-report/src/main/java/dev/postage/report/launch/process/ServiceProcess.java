@@ -1,5 +1,6 @@
 package dev.postage.report.launch.process;
 
+import dev.postage.report.files.SecretMask;
 import dev.postage.report.launch.process.LineQueue.Line;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,6 +26,7 @@ public final class ServiceProcess implements AutoCloseable {
 
     private final String name;
     private final String marker;
+    private final SecretMask mask;
     private final ProcessTree tree;
     private final LineQueue lines = new LineQueue();
     private final OutputPump output;
@@ -34,11 +36,12 @@ public final class ServiceProcess implements AutoCloseable {
     private int outstanding = 1;
 
     @SuppressWarnings("FutureReturnValueIgnored") // closing the queue cannot fail
-    private ServiceProcess(String name, String marker, ProcessTree tree) {
+    private ServiceProcess(String name, String marker, SecretMask mask, ProcessTree tree) {
         this.name = name;
         this.marker = marker;
+        this.mask = mask;
         this.tree = tree;
-        this.output = OutputPump.start(tree.process().getInputStream(), lines, lines::close);
+        this.output = OutputPump.start(tree.process().getInputStream(), lines, mask, lines::close);
         // the output does not end while a process that it left behind keeps the pipe open
         tree.process().onExit().thenRunAsync(lines::close, OutputPump.AFTER_DRAINING);
     }
@@ -50,7 +53,7 @@ public final class ServiceProcess implements AutoCloseable {
      * @throws ProcessException if it cannot be started
      */
     public static ServiceProcess start(String name, Command command) throws ProcessException {
-        return new ServiceProcess(name, "", ProcessTree.start(shielded(command), /* watched= */ false));
+        return new ServiceProcess(name, "", command.mask(), ProcessTree.start(shielded(command), /* watched= */ false));
     }
 
     /**
@@ -61,7 +64,7 @@ public final class ServiceProcess implements AutoCloseable {
      * @throws ProcessException if it cannot be started
      */
     public static ServiceProcess startMarked(String name, String marker, Command command) throws ProcessException {
-        return new ServiceProcess(name, marker, ProcessTree.start(command, /* watched= */ true));
+        return new ServiceProcess(name, marker, command.mask(), ProcessTree.start(command, /* watched= */ true));
     }
 
     /**
@@ -90,7 +93,7 @@ public final class ServiceProcess implements AutoCloseable {
         }
         List<String> words = new ArrayList<>(List.of(SHELL.toString(), "-c", "trap '' INT HUP; exec \"$@\"", "sh"));
         words.addAll(command.words());
-        return new Command(words, command.environment(), command.directory(), command.input());
+        return new Command(words, command.environment(), command.directory(), command.input(), command.mask());
     }
 
     /** The text after {@code ready}; for a broker, its address. */
@@ -143,8 +146,8 @@ public final class ServiceProcess implements AutoCloseable {
                 return reply.substring(wanted.length()).strip();
             }
             if (reply.startsWith("failed")) {
-                List<String> reason = List.of(reply.substring("failed".length()).strip());
-                throw new ProcessException(name + " could not " + purpose + ". See its output", reason);
+                String reason = mask.apply(reply.substring("failed".length()).strip());
+                throw new ProcessException(name + " could not " + purpose + ". See its output", List.of(reason));
             }
         }
     }
