@@ -127,7 +127,7 @@ public final class ClassFilter {
                 };
             case "java/lang/StrictMath" -> name.equals("sqrt");
             // in later JDK updates it calls a native method and has no interpreter entry of its own
-            case "java/lang/ref/Reference" -> name.equals("get") && !facts.calling;
+            case "java/lang/ref/Reference" -> name.equals("get") && facts.calls == 0;
             case "java/util/zip/CRC32C" -> name.equals("updateBytes") || name.equals("updateDirectByteBuffer");
             case "java/lang/Float" -> name.equals("float16ToFloat") || name.equals("floatToFloat16");
             default -> false;

@@ -25,7 +25,7 @@ public final class Fingerprint {
     };
 
     /** Raise it when a change moves cold costs but keeps the version, so that older baselines get their allowance for that. */
-    private static final String REVISION = "+2";
+    private static final String REVISION = "+3";
 
     private final Instrumentation vm;
     private final String pinned;

@@ -8,6 +8,9 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /** Counts the instructions of one method as they are copied, and emits the code that adds them up at run time. */
 public final class InstructionCounter {
+    /** A loop without calls holds back fewer instructions than this, and one more iteration, from snapshots. */
+    private static final int LOOP_BATCH = 1 << 10;
+
     private final MethodVisitor mv;
     private final MethodPlan plan;
     private int pending;
@@ -70,6 +73,13 @@ public final class InstructionCounter {
         zero();
     }
 
+    /** Adds the local variable to the thread's counters before a call or a monitor, from which the thread may never return. */
+    public void flushBeforeWaiting() {
+        if (plan.flushesBeforeWaiting()) {
+ flushAndRestart();
+ }
+    }
+
     /** Adds everything that was executed so far to the thread's counters, which are about to be exchanged. */
     void flushAndRestart() {
         settle();
@@ -99,7 +109,7 @@ public final class InstructionCounter {
         }
     }
 
-    /** At the head of a loop, makes the count so far visible to snapshots, or checks it for overflow. */
+    /** At the head of a loop, makes the count so far visible to snapshots, if the loop calls or the count is large. */
     public void loopHead(int offset, StackMapFrames frames) {
         if (plan.direct() || plan.objectsOnly()) {
             return;
@@ -110,7 +120,13 @@ public final class InstructionCounter {
         } else if (plan.facts().plainLoops.contains(offset)) {
             Label small = new Label();
             mv.visitVarInsn(Opcodes.ILOAD, plan.countLocal());
-            mv.visitJumpInsn(Opcodes.IFGE, small);
+            if (plan.buffered()) {
+                // only overflow is checked, because C2 would no longer unroll a loop that ever makes the call
+                mv.visitJumpInsn(Opcodes.IFGE, small);
+            } else {
+                CounterCalls.push(mv, LOOP_BATCH);
+                mv.visitJumpInsn(Opcodes.IF_ICMPLT, small);
+            }
             plan.callbacks().interruptLeaf(mv);
             flush();
             zero();

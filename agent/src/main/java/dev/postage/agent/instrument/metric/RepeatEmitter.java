@@ -68,7 +68,7 @@ public final class RepeatEmitter implements MetricEmitter {
     /** Without a meter, nothing would report that a constructor's call of {@code super} has thrown. */
     private boolean reportsEntry() {
         return watchesCalls
-                && (plan.facts().calling || !plan.facts().singlePath())
+                && (plan.facts().calls > 0 || !plan.facts().singlePath())
                 && !(plan.constructor() && plan.byPath());
     }
 

@@ -63,7 +63,7 @@ public final class MeteredClass {
     boolean isSetUp(MethodPlan plan, boolean declaresTests) {
         return detail == Detail.TESTS
                 && (plan.access() & Opcodes.ACC_STATIC) == 0
-                && plan.facts().calling
+                && plan.facts().calls > 0
                 && !plan.facts().thisOverwritten
                 && (plan.constructor()
                         ? declaresTests || Scaffolding.mayHoldFixtures(plan.className())

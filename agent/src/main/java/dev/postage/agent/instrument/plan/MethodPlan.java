@@ -15,6 +15,9 @@ public final class MethodPlan {
     /** How many locals are added at most. */
     public static final int MOST_INSERTED = 2;
 
+    /** With more calls than this, the code that flushes before each of them could make a method too large to count. */
+    private static final int MOST_FLUSHED_CALLS = 256;
+
     /** The part of a source line that is being rewritten, if the method is split by line. */
     public Optional<SourceSite> site = Optional.empty();
 
@@ -150,9 +153,17 @@ public final class MethodPlan {
         return !direct() && !objectsOnly && (!facts.singlePath() || guarded());
     }
 
-    /** Whether the count may overflow into the sign bit, which is all that a loop without calls checks for. */
+    /**
+     * Whether the local variable is added to the thread's counters before each call and monitor. In a buffered method that
+     * takes a call of its own, so it is only done if a loop may have made the count large.
+     */
+    public boolean flushesBeforeWaiting() {
+        return local() && facts.calls <= MOST_FLUSHED_CALLS && (!buffered() || mayOverflow());
+    }
+
+    /** Whether the count may overflow into the sign bit, which is all that a buffered loop without calls checks for. */
     boolean mayOverflow() {
-        return !facts.plainLoops.isEmpty();
+        return buffered() && !facts.plainLoops.isEmpty();
     }
 
     /** Returns the instrumented method's maximum stack size. The handler needs at least one slot for the exception. */

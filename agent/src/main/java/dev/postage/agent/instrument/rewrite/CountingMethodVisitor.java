@@ -31,8 +31,8 @@ import net.bytebuddy.jar.asm.TypePath;
  *
  * <p>Instructions are counted in a new local variable, with one {@code iinc} before each instruction that can throw and
  * before each branch or jump target. The variable is added to the thread's counters when the method returns or throws
- * (see {@link CatchAllHandler}). It is also added at the head of each loop that makes a call, so that a snapshot taken
- * during a long loop is up to date. A loop without calls only checks for overflow.
+ * (see {@link CatchAllHandler}). It is also added before calls and monitors, where the JVM may exit or the thread may wait
+ * for ever, and at the heads of loops, so that a snapshot is up to date. {@link InstructionCounter} has the exceptions.
  */
 public final class CountingMethodVisitor extends MethodVisitor {
     private final MethodPlan plan;
@@ -177,6 +177,8 @@ public final class CountingMethodVisitor extends MethodVisitor {
             catchAll.mayThrow();
             if (opcode == Opcodes.ATHROW) {
                 paths.thrown();
+            } else if (opcode == Opcodes.MONITORENTER) {
+                count.flushBeforeWaiting();
             }
         } else {
             count(1);
@@ -270,6 +272,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
         boolean initialises = superCall.initialised(opcode, owner, name);
         count(1 + UninstrumentedCallee.instructions(opcode, owner, name, descriptor));
         settle();
+        count.flushBeforeWaiting();
         paths.beforeCall(count);
         messages.beforeCall(owner, name);
         lambdaTests.before(owner, name, descriptor);
@@ -286,6 +289,7 @@ public final class CountingMethodVisitor extends MethodVisitor {
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
         beforeInstruction(Opcodes.INVOKEDYNAMIC);
         countAndSettle(1);
+        count.flushBeforeWaiting();
         plan.callbacks().callBegins(mv, Opcodes.INVOKEDYNAMIC, bootstrap.getOwner(), bootstrap.getName(), false);
         mv.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
         metrics.after(Opcodes.INVOKEDYNAMIC, descriptor);

@@ -88,6 +88,6 @@ public final class Intrinsics {
         if (!candidate(facts) || NEVER_REPLACED.contains(method)) {
             return Body.COUNTED;
         }
-        return facts.calling && !CALL_TO_THROW.contains(method) ? Body.MUTED : Body.LEFT;
+        return facts.calls > 0 && !CALL_TO_THROW.contains(method) ? Body.MUTED : Body.LEFT;
     }
 }

@@ -26,8 +26,8 @@ public final class MethodFacts {
     /** Whether some instruction can throw. */
     public boolean throwing;
 
-    /** Whether it calls anything. */
-    public boolean calling;
+    /** How many of its instructions are calls. */
+    public int calls;
 
     /** Whether it calls, allocates or locks, other than on a straight path to a {@code throw}. */
     boolean busy;

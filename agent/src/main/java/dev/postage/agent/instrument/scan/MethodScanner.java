@@ -24,7 +24,6 @@ public final class MethodScanner extends MethodVisitor {
     private final OffsetIntMap callsBefore = new OffsetIntMap();
     private final OffsetIntMap throwingBefore = new OffsetIntMap();
     private Map<Integer, Set<Integer>> selfCovering = Map.of();
-    private int calls;
     private int throwing;
     private boolean afterThis;
 
@@ -52,7 +51,7 @@ public final class MethodScanner extends MethodVisitor {
     @Override
     public void visitLabel(Label label) {
         int offset = OffsetReader.offsetOf(label);
-        callsBefore.put(offset, calls);
+        callsBefore.put(offset, facts.calls);
         throwingBefore.put(offset, throwing);
         if (!selfCovering.isEmpty()) {
             selfCovered(offset);
@@ -139,7 +138,7 @@ public final class MethodScanner extends MethodVisitor {
     }
 
     private void backTo(int offset) {
-        if (callsBefore.get(offset) == calls) {
+        if (callsBefore.get(offset) == facts.calls) {
             facts.plainLoops.add(offset);
         } else {
             facts.callingLoops.add(offset);
@@ -220,8 +219,7 @@ public final class MethodScanner extends MethodVisitor {
     private void called() {
         mayThrow(true);
         busy = true;
-        calls++;
-        facts.calling = true;
+        facts.calls++;
         afterThis = false;
     }
 
