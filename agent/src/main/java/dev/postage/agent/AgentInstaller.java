@@ -15,7 +15,6 @@ import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostageReads;
 import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageSeeds;
-import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.boot.PostageTree;
 import dev.postage.agent.boot.PostageUncounted;
@@ -111,8 +110,12 @@ final class AgentInstaller {
         PostagePathTracker.startsAtPoints = options.apart() && !options.treeOfBackground();
         PostagePathTracker.keepsLoops = options.treeOfBackground();
         PostageTree.warmUp = options.warmUp();
-        PostageTasks.follows = options.follows();
-        PostageInside.on = !options.inside().isEmpty();
+        // without a delivery point, the planned messages are taken for calls of the inside methods
+        boolean countsCalls =
+                options.deliveries().isEmpty() && !options.inside().isEmpty();
+        if (!options.inside().isEmpty()) {
+            PostageInside.enable(options.pinned(), countsCalls && options.retained() ? options.expected() : 0);
+        }
         PostageUncounted.on = options.pinned();
         PostageClock.on = options.timed();
         PostageDirectMemory.on = options.retained();
@@ -148,7 +151,11 @@ final class AgentInstaller {
         CoverageLog coverage = new CoverageLog();
         SnapshotRecorder marks = new SnapshotRecorder(allocated, options.treeOfDeliveries());
         LiveMemoryRecorder memory = new LiveMemoryRecorder(
-                instrumentation, options.retained(), options.dumps(), options.expected(), List.of(BootClasses.names()));
+                instrumentation,
+                options.retained(),
+                options.dumps(),
+                countsCalls ? 0 : options.expected(),
+                List.of(BootClasses.names()));
         RowsVersion rows = new RowsVersion(options.rowsVersion());
         boolean splitsRows = rows.splitsRows() && options.requests() && options.apart() && !options.pinned();
         WatchedCode watched = new WatchedCode(splitsRows, options.own());
@@ -214,8 +221,7 @@ final class AgentInstaller {
                 options.apart() ? Optional.of(origins) : Optional.empty(),
                 startup,
                 startupWriter);
-        // only on request, because saved baselines may include its probes
-        List<String> jacoco = options.skipsJacoco() ? JacocoHook.arguments(VM.getRuntimeArguments()) : List.of();
+        List<String> jacoco = JacocoHook.arguments(VM.getRuntimeArguments());
         ExitWriter exit = new ExitWriter(
                 instrumentation,
                 options.out(),

@@ -23,6 +23,9 @@ public abstract class PostageHooks {
      */
     protected abstract void mark(int kind, long delivery);
 
+    /** The last planned call of the {@code inside} methods has ended, in a run without a delivery point. */
+    protected abstract void lastCallEnded();
+
     /**
      * The thread enters a test or listener.
      *

@@ -1,15 +1,44 @@
 package dev.postage.agent.boot;
 
-/** Implements the option {@code inside}: a thread is muted except while it runs one of the named methods. */
+/**
+ * Implements the option {@code inside}: a thread is muted except while it runs one of the named methods or their tasks. Work can
+ * also reach another thread through a queue of the program's own, so the threads that never call the methods are watched.
+ */
 public final class PostageInside {
-    /** Whether the option is in use; to be set before counting begins. */
+    /** Whether the option is in use. */
     public static boolean on;
+
+    /** Whether Postage has started the JVM, so that it watches the other threads and may wait for their tasks. */
+    public static boolean watchesOthers;
+
+    /** The outermost call after which live memory is measured; 0 for none. */
+    private static long lastCall;
+
+    private static long calls;
 
     private PostageInside() {}
 
-    /** Called on entry to one of the methods. Calls nest. */
-    public static void begins() {
+    /** To be called before counting begins. */
+    public static void enable(boolean watching, long plannedCalls) {
+        on = true;
+        watchesOthers = watching;
+        lastCall = plannedCalls;
+        PostageTasks.enable();
+    }
+
+    /**
+     * Called on entry to one of the methods. Calls nest.
+     *
+     * @param self null for a static method or a constructor
+     */
+    public static void begins(Object self) {
         PostageThread state = PostageThreads.current().primary();
+        if (state.insideDepth == 0) {
+            // the loop around the method is left out on purpose
+            state.callsInside = true;
+            state.outsideCounters = null;
+            PostageMainLocals.keepReceiver(self);
+        }
         setDepth(state, state.insideDepth + 1);
     }
 
@@ -19,7 +48,28 @@ public final class PostageInside {
         // 0 for a thread that was inside already when counting began
         if (state.insideDepth > 0) {
             setDepth(state, state.insideDepth - 1);
+            if (state.insideDepth == 0 && lastCall > 0 && countCall() == lastCall) {
+                measureMemory();
+            }
         }
+    }
+
+    private static synchronized long countCall() {
+        return ++calls;
+    }
+
+    private static void measureMemory() {
+        PostageThread muted = PostageThreads.mute();
+        try {
+            PostageThreads.hooks.lastCallEnded();
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    /** Whether the methods were called exactly as often as planned, so that live memory was measured after their last call. */
+    public static synchronized boolean endedAsPlanned() {
+        return lastCall > 0 && calls == lastCall;
     }
 
     /** Starts or stops counting on the current thread, whose counters these are, if the depth leaves or reaches 0. */
@@ -30,6 +80,8 @@ public final class PostageInside {
             // an exception in code that is not instrumented may have left a handover open
             PostageTasks.reset(state);
             PostageThreads.endSilence();
+        } else if (before > 0 && depth == 0 && PostageThreads.current() == state) {
+            PostageThreads.install(outside(state));
         } else if (before > 0 && depth == 0) {
             PostageThreads.silence();
         }
@@ -41,6 +93,12 @@ public final class PostageInside {
             return state;
         }
         PostageThread apart = state.scratchCounters == null ? PostagePages.scratch(state) : state.scratchCounters;
+        if (watchesOthers && !PostageTree.on && !state.callsInside) {
+            if (state.outsideCounters == null) {
+                PostagePages.createOutside(state, apart);
+            }
+            apart = state.outsideCounters;
+        }
         apart.uncountedMethodDepth = 1;
         apart.inUncountedMethod = true;
         return apart;

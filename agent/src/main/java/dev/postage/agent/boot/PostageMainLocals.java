@@ -1,14 +1,17 @@
 package dev.postage.agent.boot;
 
 /**
- * Keeps the local variables of {@code main} reachable after it ends. Without a delivery point, retained memory is measured at
- * exit, when a service that only {@code main} refers to would be gone, along with its leak.
+ * Keeps the local variables of {@code main} and the receivers of {@code inside} methods reachable. Without a delivery point, retained
+ * memory may be measured at exit, when a service that only they refer to would be gone, along with its leak.
  */
 public final class PostageMainLocals {
     private static final int MOST = 256;
 
     /** An {@code Object[]}, or null if nothing is to be kept. The declared type keeps its contents from counting as the agent's. */
     private static Object kept;
+
+    /** The same for the objects whose {@code inside} methods were called: the latest of each class. */
+    private static Object receivers;
 
     private static int next;
 
@@ -17,6 +20,18 @@ public final class PostageMainLocals {
     /** Starts keeping variables; to be called before counting begins. */
     public static void begin() {
         kept = new Object[MOST];
+        receivers = new Object[MOST];
+    }
+
+    /** Keeps the object, which may be null, in place of an earlier one of its class. */
+    static void keepReceiver(Object self) {
+        if (self != null && receivers instanceof Object[] values) {
+            int i = 0;
+            while (i < MOST - 1 && values[i] != null && values[i].getClass() != self.getClass()) {
+                i++;
+            }
+            values[i] = self;
+        }
     }
 
     /**

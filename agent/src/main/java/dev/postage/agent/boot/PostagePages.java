@@ -71,6 +71,10 @@ public final class PostagePages {
         if (state.scratchCounters != null) {
             state.scratchCounters.counterPages = scratchCounts;
         }
+        PostageThread outside = state.outsideCounters;
+        if (outside != null) {
+            fit(outside);
+        }
         Thread self = Thread.currentThread();
         try {
             state.acquire();
@@ -174,6 +178,15 @@ public final class PostagePages {
             state.pathTracker = new PostagePathTracker(state.callTree);
         }
         return state;
+    }
+
+    /** Creates a thread's {@link PostageThread#outsideCounters}. The agent's own work still goes to the given scratch counters. */
+    static void createOutside(PostageThread state, PostageThread scratch) {
+        PostageThread outside = new PostageThread(state, new long[slots.length][]);
+        outside.scratchCounters = scratch;
+        outside.allocatedBytesUnknown = true;
+        // installing them makes room for the classes that another thread has loaded meanwhile
+        state.outsideCounters = outside;
     }
 
     /** Creates a thread's scratch counters. */

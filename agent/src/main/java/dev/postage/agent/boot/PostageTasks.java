@@ -3,27 +3,27 @@ package dev.postage.agent.boot;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
- * Tracks the tasks that the methods named by {@code inside} hand to other threads. With {@code follow} a task is counted where it
- * runs, and is known by its identity until then. Without it, only the number of tasks is kept, so that the report can name them.
- * The tasks of a request or test are always followed, by {@link PostageRequests}.
+ * Tracks the tasks that the methods named by {@code inside} hand to other threads. A task is counted where it runs, and is known by
+ * its identity until then. The tasks of a request or test are followed by {@link PostageRequests}.
  */
 public final class PostageTasks {
-    /** Whether tasks are counted where they run; to be set before counting begins. */
-    public static boolean follows;
-
-    /** Tasks that were handed over and not followed. */
-    public static volatile long unfollowedTasks;
-
-    /** Coroutines that were dispatched to other threads and not followed. */
-    public static volatile long unfollowedDispatches;
-
-    private static final int SMALLEST = 1 << 10;
+    /** Whether a task has been handed to another thread. */
+    public static volatile boolean followedAny;
 
     private static final PostageLock LOCK = new PostageLock();
-    private static Object[] tasks = new Object[SMALLEST];
+
+    /** The tasks that have not started to run. They all have the same owner, which never finishes. */
+    private static PostageOwners tasks;
+
+    private static PostageRequest owner;
     private static int number;
 
     private PostageTasks() {}
+
+    static void enable() {
+        tasks = new PostageOwners();
+        owner = new PostageRequest();
+    }
 
     /**
      * The current thread is about to hand a task over. Whatever the executor does to accept it, such as starting a thread, is not
@@ -38,7 +38,6 @@ public final class PostageTasks {
             return;
         }
         if (state.handoverDepth++ == 0) {
-            state.dispatchingCoroutine = false;
             leavesThread(state, task);
         } else if (state.dispatchedCoroutine != null) {
             leavesThread(state, state.dispatchedCoroutine);
@@ -52,7 +51,6 @@ public final class PostageTasks {
     public static void dispatches(Object coroutine) {
         PostageThread state = inside();
         if (state != null && state.handoverDepth++ == 0) {
-            state.dispatchingCoroutine = true;
             // a coroutine belongs to the request that started it, not to one that wakes it
             state.dispatchedCoroutine = PostageInside.on ? coroutine : null;
         }
@@ -63,8 +61,8 @@ public final class PostageTasks {
     public static void handed() {
         PostageThread state = inside();
         if (state != null && state.handoverDepth > 0 && --state.handoverDepth == 0) {
-            if (PostageInside.on && state.taskInHandover != null && !follows) {
-                countUnfollowed(state.dispatchingCoroutine);
+            if (PostageInside.on && state.taskInHandover != null) {
+                followedAny = true;
             }
             reset(state);
         }
@@ -76,7 +74,7 @@ public final class PostageTasks {
         if (state != null && state.handoverDepth > 0 && --state.handoverDepth == 0) {
             if (!PostageInside.on && state.taskInHandover != null) {
                 PostageRequests.rejected(state, state.taskInHandover);
-            } else if (follows && state.taskInHandover != null) {
+            } else if (state.taskInHandover != null) {
                 take(state.taskInHandover);
             }
             reset(state);
@@ -101,7 +99,7 @@ public final class PostageTasks {
             // the executor runs it on the caller's thread, where it is counted and may hand over tasks of its own
             reset(state);
         }
-        if (!follows || !PostageInside.on) {
+        if (!PostageInside.on) {
             return;
         }
         // a virtual thread's run() is never called, so its first task stands for it
@@ -111,7 +109,7 @@ public final class PostageTasks {
             state.taskDepth++;
         } else if (handedOver && state.insideDepth == 0) {
             state.taskDepth = 1;
-            PostageInside.begins();
+            PostageInside.setDepth(state, 1);
         }
     }
 
@@ -119,12 +117,12 @@ public final class PostageTasks {
     @DontInline
     public static void ends() {
         PostageRequests.ends();
-        if (!follows) {
+        if (!PostageInside.on) {
             return;
         }
         PostageThread state = PostageThreads.current().primary();
-        if (state.taskDepth > 0 && --state.taskDepth == 0) {
-            PostageInside.ends();
+        if (state.taskDepth > 0 && --state.taskDepth == 0 && state.insideDepth > 0) {
+            PostageInside.setDepth(state, state.insideDepth - 1);
         }
     }
 
@@ -155,101 +153,43 @@ public final class PostageTasks {
         state.taskInHandover = task;
         if (!PostageInside.on && task != null) {
             PostageRequests.hands(state, task);
-        } else if (follows && task != null) {
+        } else if (task != null) {
             remember(task);
         }
     }
 
-    // the lock makes the increments atomic; volatile is for the marks, which read without it
-    @SuppressWarnings("NonAtomicVolatileUpdate")
-    private static void countUnfollowed(boolean coroutine) {
-        Thread self = Thread.currentThread();
-        try {
-            LOCK.acquire();
-            if (coroutine) {
-                unfollowedDispatches++;
-            } else {
-                unfollowedTasks++;
-            }
-        } finally {
-            if (LOCK.holder == self) {
-                LOCK.holder = null;
-            }
-        }
-    }
-
     private static void remember(Object task) {
-        int hash = System.identityHashCode(task);
-        Thread self = Thread.currentThread();
+        PostageThread muted = PostageThreads.mute();
         try {
-            LOCK.acquire();
-            if (2 * number >= tasks.length) {
-                grow();
-            }
-            put(task, hash);
+            tasks.enqueue(task, owner);
+            changePending(1);
         } finally {
-            if (LOCK.holder == self) {
-                LOCK.holder = null;
-            }
+            PostageThreads.unmute(muted);
         }
     }
 
     private static boolean take(Object task) {
-        int hash = System.identityHashCode(task);
+        if (!tasks.mayContain(task)) {
+            return false;
+        }
+        PostageThread muted = PostageThreads.mute();
+        try {
+            boolean found = tasks.take(task, null) != null;
+            changePending(found ? -1 : 0);
+            return found;
+        } finally {
+            PostageThreads.unmute(muted);
+        }
+    }
+
+    private static void changePending(int change) {
         Thread self = Thread.currentThread();
         try {
             LOCK.acquire();
-            int place = find(task, hash);
-            if (tasks[place] == null) {
-                return false;
-            }
-            remove(place);
-            return true;
+            number += change;
         } finally {
             if (LOCK.holder == self) {
                 LOCK.holder = null;
-            }
-        }
-    }
-
-    /** Returns the index of the task, or of the free entry where it belongs. */
-    private static int find(Object task, int hash) {
-        int place = hash & tasks.length - 1;
-        while (tasks[place] != null && tasks[place] != task) {
-            place = place + 1 & tasks.length - 1;
-        }
-        return place;
-    }
-
-    private static void put(Object task, int hash) {
-        int place = find(task, hash);
-        if (tasks[place] == null) {
-            tasks[place] = task;
-            number++;
-        }
-    }
-
-    /** Reinserts the entries up to the next free one, since they may have been displaced by the removed task. */
-    private static void remove(int place) {
-        tasks[place] = null;
-        number--;
-        int next = place + 1 & tasks.length - 1;
-        while (tasks[next] != null) {
-            Object moved = tasks[next];
-            tasks[next] = null;
-            number--;
-            put(moved, System.identityHashCode(moved));
-            next = next + 1 & tasks.length - 1;
-        }
-    }
-
-    private static void grow() {
-        Object[] before = tasks;
-        tasks = new Object[2 * before.length];
-        number = 0;
-        for (int i = 0; i < before.length; i++) {
-            if (before[i] != null) {
-                put(before[i], System.identityHashCode(before[i]));
             }
         }
     }

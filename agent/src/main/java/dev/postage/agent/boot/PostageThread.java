@@ -149,8 +149,14 @@ public final class PostageThread extends PostageLock {
     /** How many methods named by {@code inside} are on the stack. */
     int insideDepth;
 
+    /** Whether the thread has called one of those methods, other than from a task that one of them handed over. */
+    boolean callsInside;
+
+    /** Scratch counters that keep what the thread runs outside those methods and their tasks; null if that is discarded. */
+    public PostageThread outsideCounters;
+
     /** How many task bodies are on the stack, counted from the outermost that another thread handed over. */
-    int taskDepth;
+    public int taskDepth;
 
     /** How many calls that hand over a task are on the stack. */
     int handoverDepth;
@@ -158,10 +164,7 @@ public final class PostageThread extends PostageLock {
     /** The task that those calls are passing to another thread, or null. */
     Object taskInHandover;
 
-    /** Whether the outermost of those calls dispatches a coroutine. */
-    boolean dispatchingCoroutine;
-
-    /** That coroutine, until it turns out to leave this thread; otherwise null. */
+    /** The coroutine that the outermost of those calls dispatches, until it turns out to leave this thread; otherwise null. */
     Object dispatchedCoroutine;
 
     /** Whether the thread has run a method that may be the body of a task. */
@@ -225,7 +228,7 @@ public final class PostageThread extends PostageLock {
         this.counterPages = counts;
     }
 
-    /** Creates scratch counters, which are never read. */
+    /** Creates scratch counters. */
     PostageThread(PostageThread owner, long[][] counts) {
         this.thread = owner.thread;
         this.primaryCounters = owner;

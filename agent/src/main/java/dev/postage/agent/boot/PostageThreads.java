@@ -168,7 +168,7 @@ public final class PostageThreads {
         return state.primaryCounters;
     }
 
-    private static void install(PostageThread state) {
+    static void install(PostageThread state) {
         PostageThreadTable.place(state);
         remember(state);
     }

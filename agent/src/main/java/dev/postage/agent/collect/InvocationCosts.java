@@ -18,6 +18,7 @@ import dev.postage.agent.collect.rows.PointRegistry;
 import dev.postage.agent.collect.rows.SuspendedInvocation;
 import dev.postage.agent.collect.rows.TestRun;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
+import dev.postage.agent.collect.snapshot.TaskWait;
 import dev.postage.agent.collect.totals.BackgroundMeters;
 import dev.postage.agent.collect.totals.CounterTotals;
 import dev.postage.agent.collect.totals.InvocationCost;
@@ -87,6 +88,7 @@ public final class InvocationCosts {
 
     /** Gives requests a moment to end before the counters are read. */
     public void awaitIdle(boolean atMark) {
+        TaskWait.await();
         if (requests.isPresent()) {
             requests.get().awaitIdle(atMark);
         }

@@ -19,10 +19,18 @@ final class CounterFootprint {
         for (PostageThread state : PostageThreads.all()) {
             if (state.thread != Thread.currentThread()) {
                 threads++;
-                for (long[] page : state.counterPages) {
-                    pages += page == null ? 0 : 1;
+                addPages(state);
+                PostageThread outside = state.outsideCounters;
+                if (outside != null) {
+                    addPages(outside);
                 }
             }
+        }
+    }
+
+    private void addPages(PostageThread state) {
+        for (long[] page : state.counterPages) {
+            pages += page == null ? 0 : 1;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.postage.agent.heap;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageMainLocals;
 import dev.postage.agent.counts.CountedMetric;
 import dev.postage.agent.counts.LiveMemory;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Measures the live memory once: after the last planned delivery, or else at exit. It collects garbage, which clears weak
+ * Measures the live memory once: after the last planned delivery or {@code inside} call, or else at exit. It collects garbage, which clears weak
  * references and so changes what the program does afterwards. Thread-safe; the caller must be muted.
  */
 public final class LiveMemoryRecorder {
@@ -86,18 +87,27 @@ public final class LiveMemoryRecorder {
 
     /** The JVM exits, and the counters have been copied for the last time. These copies are not the program's memory. */
     public synchronized void atExit(List<?> copies) {
+        if (PostageInside.on && lastDelivery == 0 && !PostageInside.endedAsPlanned()) {
+            // a message took several calls, so any earlier measurement came too soon
+            forget();
+            dumped = 0;
+        }
         if (lastDelivery == 0) {
             measure(copies);
         }
     }
 
-    /** Measures a running service, in place of any earlier measurement and of the one at exit. */
+    /** Measures a running program, in place of any earlier measurement and of the one at exit. */
     public synchronized void now() {
+        forget();
+        measure(List.of());
+    }
+
+    private void forget() {
         due = on;
         sample = Optional.empty();
         withStale = Optional.empty();
         problem = "";
-        measure(List.of());
     }
 
     private void measure(List<?> copies) {

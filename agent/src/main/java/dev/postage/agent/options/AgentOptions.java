@@ -28,7 +28,6 @@ import java.util.regex.Pattern;
  * @param tree whether to count by call path too
  * @param jdkCacheFile a read-only cache of JDK classes that were instrumented without delivery points; empty if there
  *     is none
- * @param follows whether to count the tasks that the {@code inside} methods hand to other threads
  * @param timed whether the program gets the virtual clock; requires Postage's patched {@code java.base}
  * @param apart whether each test and listener is counted separately
  * @param tests further test methods, besides those with a known annotation
@@ -50,7 +49,6 @@ import java.util.regex.Pattern;
  * @param own the code in which handlers of unknown frameworks get rows; empty if there is none
  * @param snapshotSeconds how often a running service writes its counts; or one of the constants of {@code LiveSnapshots}
  * @param longTimeouts whether the timeouts of test frameworks are extended
- * @param skipsJacoco whether the probes and the work of JaCoCo's agent are left out
  * @param fixedSeeds whether the random numbers of each test depend only on its name
  * @param skipsFailures whether a test's run has no cost if it ends with an exception
  * @param methods the names of the changed source files, if the project's methods are totalled with their callees
@@ -69,7 +67,6 @@ public record AgentOptions(
         boolean tree,
         Optional<Path> cacheFile,
         Optional<Path> jdkCacheFile,
-        boolean follows,
         boolean timed,
         boolean apart,
         List<DeliveryPoint> tests,
@@ -91,7 +88,6 @@ public record AgentOptions(
         Optional<OwnCode> own,
         long snapshotSeconds,
         boolean longTimeouts,
-        boolean skipsJacoco,
         boolean fixedSeeds,
         boolean skipsFailures,
         Optional<Set<String>> methods,

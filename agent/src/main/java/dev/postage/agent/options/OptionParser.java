@@ -41,7 +41,6 @@ final class OptionParser {
     private Optional<CountingUnit> unit = Optional.empty();
     private Optional<Path> cacheFile = Optional.empty();
     private Optional<Path> jdkCacheFile = Optional.empty();
-    private boolean follows;
     private boolean timed;
     private boolean retained;
     private Optional<Path> dumps = Optional.empty();
@@ -59,7 +58,6 @@ final class OptionParser {
     private boolean methodsGiven;
     private boolean byLine;
     private boolean longTimeouts;
-    private boolean skipsJacoco;
     private boolean fixedSeeds;
     private boolean skipsFailures;
     private String requests = "";
@@ -113,7 +111,9 @@ final class OptionParser {
             case "rows" -> rowsVersion = OptionValues.rowsVersion(value);
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
-            case "follow" -> follows = OptionValues.choice(key, value, "on", "off");
+            // these two have no effect: tasks are always followed, and JaCoCo is never counted
+            case "follow" -> OptionValues.choice(key, value, "on", "off");
+            case "jacoco" -> OptionValues.choice(key, value, "skip", "count");
             case "expect" -> expected = OptionValues.number(key, value);
             case "metrics" -> metrics.add(value);
             case "retained" -> retained = OptionValues.choice(key, value, "on", "off");
@@ -127,7 +127,6 @@ final class OptionParser {
             case "scaffolding" -> scaffolding.add(value);
             case "warmup" -> warmUp = OptionValues.number(key, value);
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
-            case "jacoco" -> skipsJacoco = OptionValues.choice(key, value, "skip", "count");
             case "seeds" -> fixedSeeds = OptionValues.choice(key, value, "fixed", "usual");
             case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
@@ -182,7 +181,6 @@ final class OptionParser {
                 tree,
                 cacheFile,
                 jdkCacheFile,
-                follows,
                 timed,
                 separately,
                 List.copyOf(tests),
@@ -206,7 +204,6 @@ final class OptionParser {
                 // another thread would take hash codes out of the fixed sequence
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
                 longTimeouts,
-                skipsJacoco,
                 fixedSeeds,
                 skipsFailures,
                 !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods,

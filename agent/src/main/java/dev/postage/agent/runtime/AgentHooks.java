@@ -105,6 +105,12 @@ public final class AgentHooks extends PostageHooks {
     }
 
     @Override
+    protected void lastCallEnded() {
+        points.awaitIdle(true);
+        memory.now();
+    }
+
+    @Override
     protected void enters(
             PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
         try {

@@ -2,7 +2,6 @@ package dev.postage.agent.runtime;
 
 import dev.postage.agent.boot.PostageContacts;
 import dev.postage.agent.boot.PostageDeliveries;
-import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.cache.InstrumentedClassCache;
@@ -33,7 +32,7 @@ public record SharedJvm(
     /**
      * Prepares for the deliveries of the next test.
      *
-     * @param text agent options, of which {@code delivery}, {@code inside}, {@code follow} and {@code expect} are used
+     * @param text agent options, of which {@code delivery}, {@code inside} and {@code expect} are used
      * @throws IllegalArgumentException if they are malformed
      * @throws IllegalStateException if a class that they name cannot be instrumented again
      */
@@ -49,7 +48,6 @@ public record SharedJvm(
             throw new IllegalStateException(e);
         }
         marks.forget();
-        PostageTasks.follows = options.follows();
         PostageDeliveries.expected = options.expected();
     }
 

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
  * @param name what reports and error messages call it
  * @param program what is started, with <code>{n}</code>, <code>{broker}</code> and <code>{queue}</code> in its arguments
  * @param deliveryPoints methods or annotations at which a delivery is handled; if empty, whole runs are counted
- * @param inside count only these methods and what they call on their thread; if empty, everything is counted
+ * @param inside count only these methods, what they call and the tasks that they hand over; if empty, everything is counted
  * @param excluded class name patterns left uncounted
  * @param threads the threads that do the work
  * @param clock the clock that the program sees
- * @param follows whether to also count the tasks that the {@code inside} methods hand to other threads
+ * @param follows has no effect, because the tasks of the {@code inside} methods are always counted
  * @param inherited how many of the program's first words are options inherited from the JVM that runs the tests; they come before
  *     Postage's agent, and a baseline need not match them
  * @param metrics the labels of the metrics that the agent only counts on request, such as

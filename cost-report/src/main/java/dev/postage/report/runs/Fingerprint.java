@@ -53,7 +53,7 @@ public record Fingerprint(SortedMap<String, String> entries) {
     public static final String STANDARD_INPUT = INPUT + "standard";
 
     /**
-     * Name of the entry for the agent's version. It does not prevent a comparison, because all versions count the same.
+     * Name of the entry for the agent's version. It does not prevent a comparison by itself; see {@link EarlierAgent}.
      */
     public static final String AGENT_VERSION = "agent.version";
 
@@ -180,6 +180,9 @@ public record Fingerprint(SortedMap<String, String> entries) {
 
         private boolean preventsComparison() {
             if (before.isPresent() && now.isPresent() && Redaction.match(name, before.get(), now.get())) {
+                return false;
+            }
+            if (name.equals(INSIDE) && before.equals(now.map(methods -> methods + EarlierAgent.FOLLOWING))) {
                 return false;
             }
             boolean both = before.isPresent() && (now.isPresent() || name.startsWith(INPUT));

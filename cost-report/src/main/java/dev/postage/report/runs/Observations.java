@@ -39,6 +39,9 @@ public final class Observations {
     /** How many followed tasks had not run when the program ended. Absent if there were none. */
     public static final String PENDING_TASKS = Fingerprint.PROGRAM + "pendingTasks";
 
+    /** Present if the {@code inside} methods handed a task to another thread. */
+    public static final String FOLLOWED_TASKS = Fingerprint.PROGRAM + "followedTasks";
+
     /** The agent's warnings about library versions that it does not support, as sentences. Absent if there were none. */
     public static final String LIBRARY_WARNINGS = Fingerprint.PROGRAM + "libraryWarnings";
 
@@ -65,6 +68,7 @@ public final class Observations {
             DATE,
             RANDOM,
             PENDING_TASKS,
+            FOLLOWED_TASKS,
             LIBRARY_WARNINGS,
             AWAITED_ANSWERS,
             UncountedCode.IN_BACKGROUND,

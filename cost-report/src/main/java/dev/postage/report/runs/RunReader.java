@@ -239,7 +239,8 @@ final class RunReader {
         throw new RunException(
                 Reason.ZERO_COUNTS,
                 "no instructions were counted " + where + ": " + threads,
-                exit.threads().stream().allMatch(thread -> thread.instructions() == 0));
+                exit.threads().stream()
+                        .allMatch(thread -> thread.instructions() == 0 || ThreadFilter.isOutside(thread.name())));
     }
 
     private Coverage coverage() {

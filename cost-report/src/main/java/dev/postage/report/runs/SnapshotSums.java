@@ -131,7 +131,10 @@ final class SnapshotSums {
         TreeMap<String, Counts> names = new TreeMap<>();
         for (ThreadCounts thread : snapshot.threads()) {
             String name = filter.isByDeliveries() ? ThreadFilter.pool(thread.name()) : thread.name();
-            names.merge(name, counts(thread), Counts::plus);
+            // that part of a thread is dropped when it first calls an inside method
+            if (!ThreadFilter.isOutside(name)) {
+                names.merge(name, counts(thread), Counts::plus);
+            }
         }
         return names;
     }

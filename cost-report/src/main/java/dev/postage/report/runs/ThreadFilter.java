@@ -1,6 +1,7 @@
 package dev.postage.report.runs;
 
 import dev.postage.agent.counts.ServiceCounts;
+import dev.postage.agent.counts.ThreadNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +81,9 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
 
     /** Whether a thread of this name is counted. */
     public boolean includes(String threadName) {
+        if (isOutside(threadName)) {
+            return false;
+        }
         if (deliverers.isPresent() && !deliverers.get().isEmpty()) {
             return deliverers.get().contains(pool(threadName));
         }
@@ -103,7 +107,12 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
 
     /** Whether it is one of the JVM's own threads. */
     public static boolean isService(String threadName) {
-        return SERVICE_THREADS.contains(threadName);
+        return SERVICE_THREADS.contains(threadName.replace(ThreadNames.OUTSIDE, ""));
+    }
+
+    /** Whether the name stands for what a thread ran outside the {@code inside} methods, which is never counted. */
+    static boolean isOutside(String threadName) {
+        return threadName.endsWith(ThreadNames.OUTSIDE);
     }
 
     /** Whether every thread of the program is selected. */

@@ -13,6 +13,7 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.EarlierAgent;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.ThreadFilter;
@@ -42,10 +43,15 @@ final class ComparabilityCheck {
             obstacles.add(new Verdict.Obstacle.OtherUnit(unit));
         }
         recorded.filter(before -> !before.figures().metrics().contains(BackgroundCost.METRIC))
-                .flatMap(before -> otherThreads(cost))
+                .flatMap(before -> otherThreads(before, cost))
                 .ifPresent(obstacles::add);
         laterWork(cost).ifPresent(obstacles::add);
         recorded.ifPresent(before -> addDifferences(before, cost, obstacles));
+        if (recorded.isPresent()
+                && obstacles.stream().allMatch(Verdict.Obstacle::ofAPart)
+                && countsMore(recorded.get(), cost, limits)) {
+            obstacles.add(otherAgent(recorded.get().fingerprint(), cost.runs().fingerprint()));
+        }
         limits.stream()
                 .flatMap(limit ->
                         unmeasured(limit, recorded, cost)
@@ -56,10 +62,44 @@ final class ComparabilityCheck {
         return List.copyOf(obstacles);
     }
 
+    /** Whether this release counts work that the baseline's left out: tasks, or whatever makes the same program break a limit. */
+    private static boolean countsMore(Recorded before, Cost cost, List<Limit> limits) {
+        Fingerprint then = before.fingerprint();
+        Fingerprint now = cost.runs().fingerprint();
+        if (EarlierAgent.missedTasks(then, now)) {
+            return true;
+        }
+        if (!EarlierAgent.saved(then, now)
+                || !isSameProgram(then, now)
+                || PlatformChange.between(then, now).isPresent()) {
+            return false;
+        }
+        List<MetricId> shared = cost.figures().metricsSharedWith(before.figures());
+        return limits.stream()
+                .filter(limit ->
+                        limit.needsBaseline() && shared.contains(limit.measure().id()))
+                .map(limit -> LimitChecker.check(limit, cost, Optional.of(before), Optional.empty()))
+                .anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
+    }
+
+    private static boolean isSameProgram(Fingerprint then, Fingerprint now) {
+        String digest = then.entries().get(PlatformChange.PROGRAM_DIGEST);
+        return digest != null && digest.equals(now.entries().get(PlatformChange.PROGRAM_DIGEST));
+    }
+
+    private static Verdict.Obstacle otherAgent(Fingerprint then, Fingerprint now) {
+        return new Verdict.Obstacle.OtherFingerprint(then.differencesTo(now).stream()
+                .filter(difference -> difference.name().equals(Fingerprint.AGENT_VERSION))
+                .toList());
+    }
+
     /** Finds busy threads that the user has not left out. An older baseline cannot tell whether work has moved there. */
-    private static Optional<Verdict.Obstacle> otherThreads(Cost cost) {
+    private static Optional<Verdict.Obstacle> otherThreads(Recorded before, Cost cost) {
         Fingerprint conditions = cost.runs().fingerprint();
-        if (!Fingerprint.DELIVERING.equals(conditions.entries().get(Fingerprint.THREADS))) {
+        boolean changedInside = conditions.entries().containsKey(Fingerprint.INSIDE)
+                && !isSameProgram(before.fingerprint(), conditions);
+        if (!changedInside
+                && !Fingerprint.DELIVERING.equals(conditions.entries().get(Fingerprint.THREADS))) {
             return Optional.empty();
         }
         SortedMap<String, Counts> pools = cost.busyOthers();

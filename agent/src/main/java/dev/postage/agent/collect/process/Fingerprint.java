@@ -63,6 +63,9 @@ public final class Fingerprint {
         entries.put("reference.size", String.valueOf(1 << PostageLayout.arrayShift[1]));
         entries.put("pinned", pinned);
         entries.put("unit.counted", unit);
+        if (PostageTasks.followedAny) {
+            entries.put("program.followedTasks", "true");
+        }
         if (PostageTasks.pending() > 0) {
             entries.put("program.pendingTasks", String.valueOf(PostageTasks.pending()));
         }

@@ -2,13 +2,12 @@ package dev.postage.agent.collect.snapshot;
 
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageSlice;
-import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.collect.process.AllocatedBytes;
-import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.Mark;
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.agent.counts.ThreadNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Map;
 /** A copy of all threads' counters at one mark. Taking it again reuses its arrays. */
 public final class CounterSnapshot {
     public Mark mark;
-    public Handovers handovers = Handovers.NONE;
     private Map<PostageThread, ThreadSnapshot> live = new HashMap<>();
     private List<ThreadSnapshot> threads = List.of();
 
@@ -28,7 +26,6 @@ public final class CounterSnapshot {
      */
     void take(Mark at, AllocatedBytes allocated, List<ThreadSnapshot> retired, boolean withRequests) {
         mark = at;
-        handovers = new Handovers(PostageTasks.unfollowedTasks, PostageTasks.unfollowedDispatches);
         boolean byPath = at.kind() != Mark.Kind.DELIVERY_END;
         List<ThreadSnapshot> taken = new ArrayList<>();
         // without those that have ended since: there may be many in the course of time
@@ -41,6 +38,12 @@ public final class CounterSnapshot {
             living.put(state, snapshot);
             snapshot.copy(state, allocated(state, allocated), byPath, withRequests);
             taken.add(snapshot);
+            PostageThread outside = state.outsideCounters;
+            if (outside != null) {
+                ThreadSnapshot rest = new ThreadSnapshot(snapshot.name.concat(ThreadNames.OUTSIDE));
+                rest.copy(outside.counterPages, ThreadCounts.VM_BYTES_UNKNOWN);
+                taken.add(rest);
+            }
             for (PostageSlice open = state.requestSlice; open != null; open = open.interrupted) {
                 if (open.tree != null && (withRequests || open.isBackground())) {
                     taken.add(new ThreadSnapshot(snapshot.name));

@@ -8,6 +8,7 @@ import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.collect.process.AllocatedBytes;
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.agent.counts.ThreadNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,6 +90,10 @@ public final class EndedThreads {
             ThreadSnapshot sum =
                     sum(names < (grouped ? GROUPS_IN_SERVICE : MOST_NAMES) || sums.containsKey(name) ? name : OTHERS);
             sum.add(state);
+            if (state.outsideCounters != null) {
+                ThreadSnapshot rest = sum(sum.name.concat(ThreadNames.OUTSIDE));
+                rest.add(state.outsideCounters.counterPages, ThreadCounts.VM_BYTES_UNKNOWN);
+            }
             counters += sums.size() > names ? sum.size() : 0;
             PostageEndedThreads.removeFirst();
             PostageBuffers.takeBack(state);

@@ -76,8 +76,8 @@ public final class InstructionCounter {
     /** Adds the local variable to the thread's counters before a call or a monitor, from which the thread may never return. */
     public void flushBeforeWaiting() {
         if (plan.flushesBeforeWaiting()) {
- flushAndRestart();
- }
+            flushAndRestart();
+        }
     }
 
     /** Adds everything that was executed so far to the thread's counters, which are about to be exchanged. */

@@ -212,15 +212,19 @@ public final class CounterCalls {
     }
 
     /** Stack: unchanged; a test begins. */
-    static void testBegins(MethodVisitor mv, boolean isStatic, int method) {
-        if (isStatic) {
-            mv.visitInsn(Opcodes.ACONST_NULL); // null
-        } else {
-            mv.visitVarInsn(Opcodes.ALOAD, 0); // this
-        }
+    static void testBegins(MethodVisitor mv, boolean objectless, int method) {
+        pushSelf(mv, objectless); // self
         mv.visitLdcInsn(CLASS_NUMBER); // self, class
         push(mv, method); // self, class, method
         mv.visitMethodInsn(Opcodes.INVOKESTATIC, DELIVERIES, "testBegins", "(Ljava/lang/Object;II)V", false); // (empty)
+    }
+
+    private static void pushSelf(MethodVisitor mv, boolean objectless) {
+        if (objectless) {
+            mv.visitInsn(Opcodes.ACONST_NULL);
+        } else {
+            mv.visitVarInsn(Opcodes.ALOAD, 0);
+        }
     }
 
     /** Stack: unchanged; the test that is about to begin has this name in its source. */
@@ -238,8 +242,9 @@ public final class CounterCalls {
     }
 
     /** Stack: unchanged; a method named by the option {@code inside} is entered. */
-    public static void insideBegins(MethodVisitor mv) {
-        mv.visitMethodInsn(Opcodes.INVOKESTATIC, INSIDE, "begins", "()V", false);
+    public static void insideBegins(MethodVisitor mv, boolean objectless) {
+        pushSelf(mv, objectless); // self
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, INSIDE, "begins", "(Ljava/lang/Object;)V", false); // (empty)
     }
 
     /** Stack: unchanged; a method named by the option {@code inside} is left. */

@@ -119,7 +119,7 @@ public final class MethodCallbacks {
             CoroutineCalls.receives(mv);
         }
         if (inside) {
-            CounterCalls.insideBegins(mv);
+            CounterCalls.insideBegins(mv, isObjectless());
         }
 
         deliveryBegins(mv);
@@ -268,6 +268,11 @@ public final class MethodCallbacks {
         return delivery || test || generatedTest;
     }
 
+    /** A constructor may not pass on what it has not initialised. */
+    private boolean isObjectless() {
+        return (access & Opcodes.ACC_STATIC) != 0 || plan.constructor();
+    }
+
     private boolean suspendingPoint() {
         return (delivery || test) && Libraries.COROUTINES.isSuspendFunction(descriptor);
     }
@@ -281,9 +286,7 @@ public final class MethodCallbacks {
         } else if (delivery) {
             CounterCalls.deliveryBegins(mv, plan.sites().methodStart());
         } else if (test) {
-            // a constructor may not pass on what it has not initialised
-            boolean objectless = (access & Opcodes.ACC_STATIC) != 0 || plan.constructor();
-            CounterCalls.testBegins(mv, objectless, plan.sites().methodStart());
+            CounterCalls.testBegins(mv, isObjectless(), plan.sites().methodStart());
             if (context.isNamedTest(name, descriptor)) {
                 InvocationCalls.arguments(mv, access, descriptor);
             }

@@ -47,7 +47,7 @@ public final class BenchmarkStubVisitor extends MethodVisitor {
             mv.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
             return;
         }
-        CounterCalls.insideBegins(mv);
+        CounterCalls.insideBegins(mv, true);
         if (!batches) {
             CounterCalls.deliveryBegins(mv, 0);
         }

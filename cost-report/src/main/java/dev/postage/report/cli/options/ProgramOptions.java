@@ -66,13 +66,13 @@ public final class ProgramOptions {
     @Option(
             names = "--inside",
             paramLabel = "METHOD",
-            description = "Count only this method (package.Class#method) and what it calls, not the loop around it; can"
-                    + " be repeated.")
+            description = "Count only this method (package.Class#method), what it calls and the tasks that it"
+                    + " hands over, not the loop around it; can be repeated.")
     private List<String> inside = new ArrayList<>();
 
     @Option(
             names = "--follow",
-            description = "With --inside: also count the tasks that these methods hand to executors and new threads.")
+            description = "Has no effect: --inside always counts the tasks that its methods hand over.")
     private boolean follow;
 
     @Option(
@@ -173,10 +173,6 @@ public final class ProgramOptions {
         checkAscending();
         if (load.isPresent()) {
             return service(name, program, load.get());
-        }
-        if (follow && inside.isEmpty()) {
-            throw new UsageException("--follow needs --inside to name the method whose tasks to follow, as in: --inside"
-                    + " com.example.Import#row --follow");
         }
         return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
     }

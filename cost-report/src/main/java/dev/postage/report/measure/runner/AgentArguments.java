@@ -26,13 +26,10 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
         List<String> options = new ArrayList<>();
         options.add("out=" + files.counts());
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
-        if (plan.hasDeliveryPoint()) {
+        if (plan.hasDeliveryPoint() || !plan.inside().isEmpty()) {
             options.add("expect=" + deliveries);
         }
         plan.inside().forEach(method -> options.add("inside=" + method));
-        if (plan.follows()) {
-            options.add("follow=on");
-        }
         plan.excluded().forEach(pattern -> options.add("exclude=" + pattern));
         plan.metrics().forEach(label -> options.add("metrics=" + label));
         if (plan.threads().namesRequests()) {

@@ -177,7 +177,6 @@ record ClassCache(Optional<Path> folder) {
                 plan.clock().word(),
                 plan.deliveryPoints().toString(),
                 plan.inside().toString(),
-                String.valueOf(plan.follows()),
                 plan.name(),
                 RUN_FOLDER.matcher(withoutSecrets(plan.program())).replaceAll("postage"));
     }

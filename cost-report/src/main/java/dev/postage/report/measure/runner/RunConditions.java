@@ -87,9 +87,7 @@ final class RunConditions {
             entries.putAll(AwaitedAnswers.entries(run));
         }
         if (!plan.inside().isEmpty()) {
-            entries.put(
-                    Fingerprint.INSIDE,
-                    patterns(plan.inside().stream()) + (plan.follows() ? " and the tasks they hand over" : ""));
+            entries.put(Fingerprint.INSIDE, patterns(plan.inside().stream()));
         }
         BenchmarkCase.of(plan).ifPresent(benchmark -> {
             entries.put(Operations.PER_DELIVERY, Long.toString(benchmark.operations()));

@@ -49,7 +49,6 @@ final class SharedJvmPlan {
         List<String> options = new ArrayList<>(List.of("out=" + counts, "expect=" + deliveries));
         test.deliveryPoints().forEach(point -> options.add("delivery=" + point));
         test.inside().forEach(method -> options.add("inside=" + method));
-        options.add(test.follows() ? "follow=on" : "follow=off");
         String agent = options.stream().map(option -> option.replace(",", ",,")).collect(Collectors.joining(","));
         List<String> words = test.program().words();
         return Stream.of(agent, words.get(words.size() - 3), Long.toString(deliveries), words.get(words.size() - 1))
