@@ -25,6 +25,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.MetricLabels;
 import dev.postage.report.runs.Observations;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,20 +77,28 @@ public final class SuiteReader {
     private final List<String> snapshots = new ArrayList<>();
     private final Set<String> libraryWarnings = new TreeSet<>();
 
+    /** Names the tests that only have counts of other code than today's; empty if there are none. */
+    private Optional<String> staleTests = Optional.empty();
+
     private SuiteReader(boolean oneBuild) {
         this.oneBuild = oneBuild;
     }
 
     /**
-     * Reads the counts files that the user named.
+     * Reads the counts files that the user named, except those of other code than today's.
      *
      * @param directory what the names are relative to
      * @param names files, folders and patterns; if empty, the folders that the manual suggests
+     * @param notes is told which files are left out
      * @throws IOException if a file is missing or damaged, the files were counted under different conditions, no test ran, or
      *     a requested metric could not be counted. The message tells the user what to do
      */
-    public static SuiteCost read(Path directory, List<String> names) throws IOException {
-        return new SuiteReader(false).readAll(directory, names, Optional.empty());
+    public static SuiteCost read(Path directory, List<String> names, Consumer<String> notes) throws IOException {
+        SuiteReader reader = new SuiteReader(false);
+        Set<Path> found = new CountsFiles(directory).find(names);
+        reader.unfinished.addAll(CountsFiles.unfinished(found));
+        reader.leaveOutStale(found, directory, notes);
+        return reader.readAll(directory, found, Optional.empty());
     }
 
     /**
@@ -96,12 +106,42 @@ public final class SuiteReader {
      * damaged only loses its own tests.
      */
     public static SuiteCost read(Path directory, List<String> names, BuildFolders build) throws IOException {
-        return new SuiteReader(true).readAll(directory, names, Optional.of(build));
+        SuiteReader reader = new SuiteReader(true);
+        Set<Path> found = new CountsFiles(directory).find(names);
+        reader.unfinished.addAll(CountsFiles.unfinished(found));
+        return reader.readAll(directory, found, Optional.of(build));
     }
 
-    private SuiteCost readAll(Path directory, List<String> names, Optional<BuildFolders> given) throws IOException {
-        Set<Path> found = new CountsFiles(directory).find(names);
-        unfinished.addAll(CountsFiles.unfinished(found));
+    /** If all files are stale, they stay, so that the report has something to show. */
+    private void leaveOutStale(Set<Path> found, Path directory, Consumer<String> notes) throws IOException {
+        Set<Path> classFolders = new HashSet<>();
+        for (Path file : found) {
+            candidates(file, directory)
+                    .forEach(build -> classFolders.addAll(build.layout().classFolders()));
+        }
+        classFolders.removeIf(folder -> !Files.isDirectory(folder));
+        StaleCounts stale = new StaleCounts(classFolders);
+        for (Path file : found) {
+            stale.add(file, counts(file));
+        }
+        List<Path> old = stale.files();
+        SortedSet<String> tests = stale.testsWithoutCounts();
+        if (!tests.isEmpty()) {
+            staleTests = Optional.of(tests.first() + (tests.size() > 1 ? " and " + (tests.size() - 1) + " more" : "")
+                    + " only ran before the code changed. Run the tests again, or delete the old counts files.");
+        }
+        if (!old.isEmpty() && old.size() < found.size()) {
+            old.forEach(found::remove);
+            notes.accept("left out " + old.size() + " of the counts files, such as "
+                    + old.get(0).getFileName() + ", because the code has changed since they were written");
+        }
+    }
+
+    private static List<BuildFolders> candidates(Path file, Path directory) throws IOException {
+        return BuildFolders.describedBeside(file).map(List::of).orElseGet(() -> BuildFolders.around(file, directory));
+    }
+
+    private SuiteCost readAll(Path directory, Set<Path> found, Optional<BuildFolders> given) throws IOException {
         Set<List<BuildFolders>> builds = new LinkedHashSet<>();
         for (Path file : found) {
             Optional<BuildFolders> build = given.isPresent() ? given : BuildFolders.describedBeside(file);
@@ -291,7 +331,9 @@ public final class SuiteReader {
                 List.copyOf(background),
                 List.copyOf(watched),
                 reads,
-                Stream.concat(problems.ofWholeSuite(project.files()), missing).toList());
+                Stream.of(problems.ofWholeSuite(project.files()), missing, staleTests.stream())
+                        .flatMap(sentences -> sentences)
+                        .toList());
     }
 
     /** A missing class is an error only if no JVM has it. */

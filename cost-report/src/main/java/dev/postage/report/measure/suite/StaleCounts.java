@@ -1,0 +1,125 @@
+package dev.postage.report.measure.suite;
+
+import dev.postage.agent.counts.CodeCounts;
+import dev.postage.agent.counts.OwnResource;
+import dev.postage.agent.counts.RawCounts;
+import dev.postage.report.cost.code.classes.CompiledClass;
+import dev.postage.report.cost.code.classes.MethodCode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Finds the counts files that are left over from other code than today's. A file is stale if the build has compiled one of its classes
+ * differently since, or if a later file has one of its tests with another version of a library, a resource or a class.
+ */
+final class StaleCounts {
+    private final Collection<Path> classFolders;
+    private final List<Jvm> jvms = new ArrayList<>();
+
+    /** @param versions the checksums of the code that the class folders do not have, by name */
+    private record Jvm(
+            Path file, FileTime written, Set<String> tests, boolean recompiled, Map<String, Set<Long>> versions) {}
+
+    /** @param classFolders where today's classes may be; they need not exist */
+    StaleCounts(Collection<Path> classFolders) {
+        this.classFolders = classFolders;
+    }
+
+    void add(Path file, RawCounts counts) throws IOException {
+        Set<String> tests = new HashSet<>();
+        counts.points().forEach(test -> tests.add(test.className() + "." + test.sourceName()));
+        Map<String, Set<Long>> versions = new HashMap<>();
+        boolean recompiled = false;
+        if (counts.code().isPresent()) {
+            recompiled = addClasses(counts.code().get(), versions);
+            addLibrariesAndResources(counts.code().get(), versions);
+        }
+        jvms.add(new Jvm(file, Files.getLastModifiedTime(file), tests, recompiled, versions));
+    }
+
+    /** Returns whether the class folders have one of the classes only in another version. */
+    private boolean addClasses(CodeCounts code, Map<String, Set<Long>> versions) throws IOException {
+        for (CodeCounts.ClassFile loaded : code.classFiles()) {
+            String path = CompiledClass.nameIn(loaded.bytes()).orElse("").replace('.', '/') + ".class";
+            boolean built = false;
+            boolean same = false;
+            for (Path folder : classFolders) {
+                File today = new File(folder.toFile(), path);
+                if (today.isFile()) {
+                    built = true;
+                    same |= Arrays.equals(loaded.bytes(), Files.readAllBytes(today.toPath()));
+                }
+            }
+            if (!built) {
+                addVersion(versions, path, Arrays.hashCode(loaded.bytes()));
+            } else if (!same) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static void addLibrariesAndResources(CodeCounts code, Map<String, Set<Long>> versions) {
+        for (CodeCounts.Unit unit : code.units()) {
+            if (unit instanceof CodeCounts.Library jar) {
+                String artifact =
+                        MethodCode.library(jar.fileName(), jar.digest()).key().className();
+                addVersion(versions, artifact, jar.digest());
+            }
+        }
+        for (OwnResource resource : code.resources().orElse(List.of())) {
+            if (resource.digest() != OwnResource.UNREAD) {
+                addVersion(versions, resource.name(), resource.digest());
+            }
+        }
+    }
+
+    private static void addVersion(Map<String, Set<Long>> versions, String name, long checksum) {
+        versions.computeIfAbsent(name, any -> new HashSet<>()).add(checksum);
+    }
+
+    List<Path> files() {
+        return jvms.stream().filter(this::isStale).map(Jvm::file).toList();
+    }
+
+    /** The tests that only stale files have. */
+    SortedSet<String> testsWithoutCounts() {
+        SortedSet<String> tests = new TreeSet<>();
+        jvms.forEach(jvm -> tests.addAll(jvm.tests()));
+        jvms.stream().filter(jvm -> !isStale(jvm)).forEach(jvm -> tests.removeAll(jvm.tests()));
+        return tests;
+    }
+
+    private boolean isStale(Jvm jvm) {
+        return jvm.recompiled() || jvms.stream().anyMatch(other -> replaces(other, jvm));
+    }
+
+    private static boolean replaces(Jvm later, Jvm earlier) {
+        if (later.recompiled()
+                || later.written().compareTo(earlier.written()) < 0
+                || Collections.disjoint(later.tests(), earlier.tests())) {
+            return false;
+        }
+        for (Map.Entry<String, Set<Long>> code : earlier.versions().entrySet()) {
+            Set<Long> now = later.versions().get(code.getKey());
+            if (now != null && Collections.disjoint(now, code.getValue())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
