@@ -1,8 +1,9 @@
 package dev.postage.agent.boot;
 
 /**
- * Implements the option {@code inside}: a thread is muted except while it runs one of the named methods or their tasks. Work can
- * also reach another thread through a queue of the program's own, so the threads that never call the methods are watched.
+ * Implements the option {@code inside}: a thread is muted except while it runs one of the named methods or their tasks.
+ * Work can also reach another thread through a queue of the program's own, so the threads that never call the methods
+ * are watched.
  */
 public final class PostageInside {
     /** Whether the option is in use. */
@@ -67,7 +68,7 @@ public final class PostageInside {
         }
     }
 
-    /** Whether the methods were called exactly as often as planned, so that live memory was measured after their last call. */
+    /** Whether there were exactly the planned calls, so that live memory was measured after the last. */
     public static synchronized boolean endedAsPlanned() {
         return lastCall > 0 && calls == lastCall;
     }

@@ -1,8 +1,9 @@
 package dev.postage.agent.boot;
 
 /**
- * Keeps the local variables of {@code main} and the receivers of {@code inside} methods reachable. Without a delivery point, retained
- * memory may be measured at exit, when a service that only they refer to would be gone, along with its leak.
+ * Keeps the local variables of {@code main} and the receivers of {@code inside} methods reachable. Without a delivery
+ * point, retained memory may be measured at exit, when a service that only they refer to would be gone, along with its
+ * leak.
  */
 public final class PostageMainLocals {
     private static final int MOST = 256;

@@ -180,7 +180,7 @@ public final class PostagePages {
         return state;
     }
 
-    /** Creates a thread's {@link PostageThread#outsideCounters}. The agent's own work still goes to the given scratch counters. */
+    /** Creates a thread's {@link PostageThread#outsideCounters}. The agent's work still goes to the scratch ones. */
     static void createOutside(PostageThread state, PostageThread scratch) {
         PostageThread outside = new PostageThread(state, new long[slots.length][]);
         outside.scratchCounters = scratch;

@@ -3,8 +3,8 @@ package dev.postage.agent.boot;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
- * Tracks the tasks that the methods named by {@code inside} hand to other threads. A task is counted where it runs, and is known by
- * its identity until then. The tasks of a request or test are followed by {@link PostageRequests}.
+ * Tracks the tasks that the methods named by {@code inside} hand to other threads. A task is counted where it runs, and
+ * is known by its identity until then. The tasks of a request or test are followed by {@link PostageRequests}.
  */
 public final class PostageTasks {
     /** Whether a task has been handed to another thread. */

@@ -152,7 +152,7 @@ public final class PostageThread extends PostageLock {
     /** Whether the thread has called one of those methods, other than from a task that one of them handed over. */
     boolean callsInside;
 
-    /** Scratch counters that keep what the thread runs outside those methods and their tasks; null if that is discarded. */
+    /** Keeps what the thread runs outside those methods and their tasks; null if that is discarded. */
     public PostageThread outsideCounters;
 
     /** How many task bodies are on the stack, counted from the outermost that another thread handed over. */
@@ -164,7 +164,7 @@ public final class PostageThread extends PostageLock {
     /** The task that those calls are passing to another thread, or null. */
     Object taskInHandover;
 
-    /** The coroutine that the outermost of those calls dispatches, until it turns out to leave this thread; otherwise null. */
+    /** The coroutine that the outermost of those calls dispatches, until it leaves this thread; otherwise null. */
     Object dispatchedCoroutine;
 
     /** Whether the thread has run a method that may be the body of a task. */

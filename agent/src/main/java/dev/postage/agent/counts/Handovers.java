@@ -1,7 +1,8 @@
 package dev.postage.agent.counts;
 
 /**
- * Work that the methods named by {@code inside} handed to other threads, where it was not counted. Only older files have any.
+ * Work that the methods named by {@code inside} handed to other threads, where it was not counted. Only older files
+ * have any.
  *
  * @param tasks tasks given to executors, pools and timers, and threads started
  * @param dispatches coroutines dispatched to other threads; their own code is counted, the dispatcher's work around it is not

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Measures the live memory once: after the last planned delivery or {@code inside} call, or else at exit. It collects garbage, which clears weak
- * references and so changes what the program does afterwards. Thread-safe; the caller must be muted.
+ * Measures the live memory once: after the last planned delivery or {@code inside} call, or else at exit. It collects
+ * garbage, which clears weak references and so changes what the program does afterwards. Thread-safe; the caller must
+ * be muted.
  */
 public final class LiveMemoryRecorder {
     private static final int ATTEMPTS = 6;

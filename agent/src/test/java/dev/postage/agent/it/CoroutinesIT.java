@@ -11,6 +11,7 @@ import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.agent.counts.ThreadNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,10 +49,10 @@ class CoroutinesIT {
     private Path folder;
 
     @Test
-    void countsWhatFollowsASuspensionAndNamesDispatchesToOtherThreads() throws IOException {
+    void countsWhatFollowsASuspensionAndTheDispatchesToOtherThreads() throws IOException {
         RawCounts counts = counts(List.of("inside"), "follow=off");
         assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
-        assertThat(snapshot(counts, Mark.Kind.EXIT).handovers().dispatches()).isEqualTo(6);
+        assertThat(counts.fingerprint()).containsKey("program.followedTasks");
         // to Dispatchers.IO and to the pool; what runBlocking's own thread dispatches to it stays there
         assertThat(new MetricTotals(counts).total("handoffs", Mark.Kind.EXIT)).isEqualTo(6);
     }
@@ -143,6 +144,7 @@ class CoroutinesIT {
     private static Map<String, Long> arrays(RawCounts counts, Mark.Kind kind) {
         Map<String, Long> arrays = new TreeMap<>();
         snapshot(counts, kind).threads().stream()
+                .filter(thread -> !thread.name().endsWith(ThreadNames.OUTSIDE))
                 .flatMap(thread -> thread.methods().stream())
                 .forEach(counted -> {
                     MethodName method = counts.methods().get(counted.method());

@@ -52,7 +52,7 @@ class CoverageIT {
         compile("Rules.java", "classes", release);
         compile("RulesTest.java", "test-classes", release);
         String jacoco = OtherAgentKind.JACOCO.word(folder) + ",append=false";
-        String own = "-javaagent:%s=out=%s,%s,%s,jacoco=skip,test=@covered.RulesTest$Case"
+        String own = "-javaagent:%s=out=%s,%s,%s,test=@covered.RulesTest$Case"
                 .formatted(ChildRun.AGENT, folder.resolve("run.counts"), GrowingCache.option(TestJdk.tested()), option);
         run(mockito, jacoco);
         Map<String, String> coverage = coverage();

@@ -2,10 +2,10 @@ package dev.postage.agent.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.agent.counts.Handovers;
 import dev.postage.agent.counts.MethodCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.ThreadNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,24 +53,23 @@ class HandoverIT {
         RawCounts counts = program(ways, "follow=on").withJdkCache().counts(folder);
         assertThat(work(counts)).isEqualTo(worked);
         assertThat(counts.fingerprint()).containsEntry("program.pendingTasks", "2");
-        assertThat(handovers(counts)).isEqualTo(Handovers.NONE);
     }
 
     @Tag("each-jdk")
     @Test
-    void countsNoneOfItOtherwiseAndSaysHowManyTasksThereWere() throws IOException {
+    void theOptionFollowChangesNothing() throws IOException {
         List<String> ways = furtherWays();
         ways.addAll(List.of("execute", "submit", "schedule", "fork", "thread", "twice"));
         RawCounts counts = program(ways, "follow=off").quick().counts(folder);
-        assertThat(work(counts)).isZero();
-        assertThat(handovers(counts)).isEqualTo(new Handovers(ways.size(), 0));
+        assertThat(work(counts)).isEqualTo(ways.size() * WORK);
+        assertThat(counts.fingerprint()).containsKey("program.followedTasks");
     }
 
     @Test
     void aTaskThatRunsOnTheCallersThreadIsNotHandedOver() throws IOException {
         RawCounts counts = program(List.of("direct"), "follow=off").quick().counts(folder);
         assertThat(work(counts)).isEqualTo(WORK);
-        assertThat(handovers(counts)).isEqualTo(Handovers.NONE);
+        assertThat(counts.fingerprint()).doesNotContainKeys("program.followedTasks", "program.pendingTasks");
     }
 
     private List<String> furtherWays() {
@@ -89,10 +88,6 @@ class HandoverIT {
                 List.of("pin=on", "inside=" + PROGRAM + "#handle", option),
                 PROGRAM,
                 ways);
-    }
-
-    private static Handovers handovers(RawCounts counts) {
-        return counts.snapshots().get(counts.snapshots().size() - 1).handovers();
     }
 
     /** Instructions of the method {@code work}, on whatever thread. */
@@ -115,7 +110,9 @@ class HandoverIT {
     private static long ofWork(RawCounts counts, ToLongFunction<MethodCounts> amount) {
         Snapshot end = counts.snapshots().get(counts.snapshots().size() - 1);
         List<MethodCounts> methods = new ArrayList<>();
-        end.threads().forEach(thread -> methods.addAll(thread.methods()));
+        end.threads().stream()
+                .filter(thread -> !thread.name().endsWith(ThreadNames.OUTSIDE))
+                .forEach(thread -> methods.addAll(thread.methods()));
         return methods.stream()
                 .filter(method -> counts.methods().get(method.method()).name().equals("work"))
                 .mapToLong(amount)

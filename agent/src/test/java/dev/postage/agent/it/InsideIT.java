@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
 import dev.postage.agent.counts.ThreadCounts;
+import dev.postage.agent.counts.ThreadNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only what runs below a method is counted, on its thread. */
+/** Only what runs below a method and in its tasks is counted. */
 @Tag("ci")
 class InsideIT {
     private static final String PROGRAM = "dev.postage.agent.traces.InsideProgram";
@@ -51,6 +52,22 @@ class InsideIT {
         assertThat(threads(counts("waiting", "elsewhere"))).containsOnlyKeys("main");
     }
 
+    @Test
+    void watchesOnlyTheThreadsThatNeverCallTheMethod() throws IOException {
+        RawCounts counts = counts("waiting", "elsewhere");
+
+        assertThat(AgentWindow.whole(counts, "other" + ThreadNames.OUTSIDE).methods())
+                .containsEntry(MethodTable.name(PROGRAM, "work", "()V"), new Cost(7, 1, 48, 0));
+        assertThat(AgentWindow.whole(counts, "main" + ThreadNames.OUTSIDE).methods())
+                .isEmpty();
+    }
+
+    @Test
+    void waitsForEveryRunOfATaskThatTheProgramDoesNotWaitFor() throws IOException {
+        assertThat(AgentWindow.whole(counts("unawaited", "unawaited"), "pool").methods())
+                .containsEntry(MethodTable.name(PROGRAM, "work", "()V"), new Cost(700, 100, 4_800, 0));
+    }
+
     /** One delivery is of a method that is called elsewhere, one holds what is counted. */
     @Test
     void leavesDeliveriesWhatTheyAre() throws IOException {
@@ -83,6 +100,7 @@ class InsideIT {
             costs.merge(thread.name(), new Cost(thread.instructions(), thread.blocks(), thread.bytes(), 0), Cost::plus);
         }
         costs.values().removeIf(Cost.NOTHING::equals);
+        costs.keySet().removeIf(name -> name.endsWith(ThreadNames.OUTSIDE));
         return costs;
     }
 }

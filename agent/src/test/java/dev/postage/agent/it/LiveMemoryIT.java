@@ -10,6 +10,7 @@ import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.memory.DroppingBuffers;
 import dev.postage.agent.memory.EndingWhenCollected;
 import dev.postage.agent.memory.LeakingInMain;
+import dev.postage.agent.memory.LeakingInReceiver;
 import dev.postage.agent.memory.Littering;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The live memory in the counts file is the program's alone. */
@@ -72,6 +74,25 @@ class LiveMemoryIT {
                 .filteredOn(type -> type.name().equals(LeakingInMain.Link.class.getName()))
                 .map(type -> type.size().objects())
                 .containsExactly((long) messages);
+    }
+
+    /** Ten messages are planned, which take one call each, several, or a part of one. */
+    @ParameterizedTest
+    @CsvSource({"10, true", "30, false", "5, false"})
+    void includesWhatAnInsideMethodRetainsWhileItsObjectIsAlive(long calls, boolean closes) throws IOException {
+        TestJdk jdk = TestJdk.tested();
+        String program = LeakingInReceiver.class.getName();
+        ChildRun run = new ChildRun(
+                jdk,
+                Mode.FIRST_COMPILER.flags(jdk.feature()),
+                List.of("pin=on", "retained=on", "inside=" + program + "#handle", "expect=10"),
+                program,
+                List.of(String.valueOf(calls), String.valueOf(closes)));
+
+        assertThat(run.quick().counts(folder).live().orElseThrow().types())
+                .filteredOn(type -> type.name().equals(LeakingInReceiver.Link.class.getName()))
+                .map(type -> type.size().objects())
+                .containsExactly(calls);
     }
 
     /** The program has no such arrays, whereas the counters of each thread are one. */

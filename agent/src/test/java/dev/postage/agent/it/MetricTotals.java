@@ -8,6 +8,7 @@ import dev.postage.agent.counts.MetricCount;
 import dev.postage.agent.counts.PathCounts;
 import dev.postage.agent.counts.RawCounts;
 import dev.postage.agent.counts.Snapshot;
+import dev.postage.agent.counts.ThreadNames;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,6 +29,7 @@ record MetricTotals(RawCounts counts) {
     Map<String, Long> byMethod(String label, Mark.Kind mark) {
         Map<String, Long> totals = new TreeMap<>();
         snapshot(mark).threads().stream()
+                .filter(thread -> !thread.name().endsWith(ThreadNames.OUTSIDE))
                 .flatMap(thread -> thread.methods().stream())
                 .filter(method -> value(label, method.extra()) > 0)
                 .forEach(method -> totals.merge(name(method), value(label, method.extra()), Long::sum));
@@ -57,6 +59,7 @@ record MetricTotals(RawCounts counts) {
     Map<String, Long> items(String label, Mark.Kind mark) {
         Map<String, Long> items = new TreeMap<>();
         snapshot(mark).threads().stream()
+                .filter(thread -> !thread.name().endsWith(ThreadNames.OUTSIDE))
                 .flatMap(thread -> thread.items().stream())
                 .filter(count -> counts.metrics().get(count.metric()).label().equals(label))
                 .forEach(count -> items.merge(count.item(), count.value(), Long::sum));

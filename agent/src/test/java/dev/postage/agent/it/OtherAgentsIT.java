@@ -37,8 +37,6 @@ class OtherAgentsIT {
     /** What a call of the advised method executes: 4 instructions of its own, and what the other agent adds. */
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource({
-        "JACOCO, before, 11",
-        "JACOCO, after, 11",
         "BYTE_BUDDY, before, 12",
         "BYTE_BUDDY, after, 12",
         // what can change classes again is asked in the order of the command line, the others before all of these
@@ -49,6 +47,20 @@ class OtherAgentsIT {
             throws IOException {
         RawCounts counts = both(kind, place);
         assertThat(instructions(counts, "advised")).isEqualTo(20L * instructions);
+    }
+
+    @ParameterizedTest(name = "{0}{1}")
+    @CsvSource({"before, ''", "after, ''", "before, ',jacoco=count'"})
+    void neverCountsTheProbesOfJacoco(String place, String option) throws IOException {
+        Path out = folder.resolve("run.counts");
+        String jacoco = OtherAgentKind.JACOCO.word(folder);
+        String own = own(OtherAgentKind.JACOCO, out) + option;
+        run(OtherAgentKind.JACOCO, place.equals("before") ? List.of(jacoco, own) : List.of(own, jacoco));
+
+        RawCounts counts = CountsReader.read(out);
+        assertThat(instructions(counts, "advised")).isEqualTo(20L * 4);
+        assertThat(counts.fingerprint()).containsEntry("other.agents", "");
+        assertThat(counts.coverage().failed()).isEmpty();
     }
 
     @ParameterizedTest(name = "{0}")

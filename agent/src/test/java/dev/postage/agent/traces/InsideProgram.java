@@ -1,5 +1,8 @@
 package dev.postage.agent.traces;
 
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
 /** Does the same work below a method and beside it. */
 public final class InsideProgram {
     private static int answer;
@@ -19,6 +22,7 @@ public final class InsideProgram {
                 case "recursion" -> handle(3);
                 case "exception" -> fail();
                 case "elsewhere" -> elsewhere();
+                case "unawaited" -> unawaited();
                 case "thread" -> {
                     Thread thread = new Thread(() -> handle(1), "handler");
                     thread.start();
@@ -52,15 +56,34 @@ public final class InsideProgram {
         throw exception;
     }
 
-    /** The thread that it waits for works beside the method, not below it. */
+    /** The thread that it waits for works beside the method, which has not started it. */
     private static void elsewhere() throws InterruptedException {
         Thread thread = new Thread(InsideProgram::work, "other");
+        thread.start();
         waiting(thread);
     }
 
     private static void waiting(Thread thread) throws InterruptedException {
-        thread.start();
         thread.join();
+    }
+
+    /** Queues the same task a hundred times, for a thread that does not keep the JVM alive. */
+    private static void unawaited() {
+        ExecutorService pool = Executors.newSingleThreadExecutor(task -> {
+            Thread thread = new Thread(task, "pool");
+            thread.setDaemon(true);
+            return thread;
+        });
+        for (int i = 0; i < 100; i++) {
+            pool.execute(InsideProgram::slowWork);
+        }
+    }
+
+    private static void slowWork() {
+        for (int i = 0; i < 100_000; i++) {
+            answer++;
+        }
+        work();
     }
 
     private static void work() {

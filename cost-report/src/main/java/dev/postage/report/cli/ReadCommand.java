@@ -210,7 +210,7 @@ final class ReadCommand implements Callable<Integer> {
         SuiteCost suite;
         JudgedSuite judged;
         try (Progress.Activity activity = console.progress().begin("reading the counts files")) {
-            suite = SuiteReader.read(console.directory(), files, console::note);
+            suite = SuiteReader.read(console.directory(), files);
             if (graph.isPresent()) {
                 graph.get().requireData(suite);
             }
@@ -220,9 +220,7 @@ final class ReadCommand implements Callable<Integer> {
             activity.describe("checking the tests against their limits");
             judged = gate.judge(
                     suite,
-                    rerun.isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(SuiteReader.read(console.directory(), rerun, console::note)));
+                    rerun.isEmpty() ? Optional.empty() : Optional.of(SuiteReader.read(console.directory(), rerun)));
         }
         if (baseline.isPresent() && judged.baseline().isEmpty()) {
             console.note("growth was NOT CHECKED, because baseline " + baseline.get() + " does not exist yet");

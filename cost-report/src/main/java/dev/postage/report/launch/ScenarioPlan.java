@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param name what reports and error messages call it
  * @param program what is started, with <code>{n}</code>, <code>{broker}</code> and <code>{queue}</code> in its arguments
  * @param deliveryPoints methods or annotations at which a delivery is handled; if empty, whole runs are counted
- * @param inside count only these methods, what they call and the tasks that they hand over; if empty, everything is counted
+ * @param inside count only these methods, what they call and the tasks that they hand over; if empty, everything is
+ *     counted
  * @param excluded class name patterns left uncounted
  * @param threads the threads that do the work
  * @param clock the clock that the program sees

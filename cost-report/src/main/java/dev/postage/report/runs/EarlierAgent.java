@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognises the baselines of agents that counted less. They lost the instructions of methods that never returned, followed the tasks
- * of {@code inside} methods only on request, and measured what those methods retain only at exit.
+ * Recognises the baselines of agents that counted less. They lost the instructions of methods that never returned,
+ * followed the tasks of {@code inside} methods only on request, and measured what those methods retain only at exit.
  */
 public final class EarlierAgent {
     /** Ends the value of {@link Fingerprint#INSIDE} if such an agent was asked to follow tasks. */

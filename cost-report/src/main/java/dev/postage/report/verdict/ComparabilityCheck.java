@@ -62,7 +62,7 @@ final class ComparabilityCheck {
         return List.copyOf(obstacles);
     }
 
-    /** Whether this release counts work that the baseline's left out: tasks, or whatever makes the same program break a limit. */
+    /** Whether the baseline's agent left out tasks, or work that now makes the same program break a limit. */
     private static boolean countsMore(Recorded before, Cost cost, List<Limit> limits) {
         Fingerprint then = before.fingerprint();
         Fingerprint now = cost.runs().fingerprint();

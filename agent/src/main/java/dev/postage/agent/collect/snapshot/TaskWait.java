@@ -5,11 +5,11 @@ import dev.postage.agent.boot.PostageTasks;
 import dev.postage.agent.boot.PostageThread;
 import dev.postage.agent.boot.PostageThreads;
 
-/** Lets the tasks that {@code inside} methods have handed over finish before a snapshot, as the program may not wait for them. */
+/** Lets the tasks of {@code inside} methods finish before a snapshot, as the program may not wait for them. */
 public final class TaskWait {
     private static final long LONGEST_WAIT_NS = 3_000_000_000L;
 
-    /** If no task runs for this long, the others are taken to be cancelled, scheduled for later or waiting for the program. */
+    /** If no task runs for this long, the rest are taken to be cancelled, delayed or waiting for the program. */
     private static final int QUIET_MS = 20;
 
     /** Whether a task has outlasted a wait. It may never end, so there are no further waits. */

@@ -73,7 +73,7 @@ public final class InstructionCounter {
         zero();
     }
 
-    /** Adds the local variable to the thread's counters before a call or a monitor, from which the thread may never return. */
+    /** Adds the local variable to the counters before a call or a monitor, which may never return. */
     public void flushBeforeWaiting() {
         if (plan.flushesBeforeWaiting()) {
             flushAndRestart();

@@ -154,8 +154,8 @@ public final class MethodPlan {
     }
 
     /**
-     * Whether the local variable is added to the thread's counters before each call and monitor. In a buffered method that
-     * takes a call of its own, so it is only done if a loop may have made the count large.
+     * Whether the local variable is added to the thread's counters before each call and monitor. In a buffered method
+     * that takes a call of its own, so it is only done if a loop may have made the count large.
      */
     public boolean flushesBeforeWaiting() {
         return local() && facts.calls <= MOST_FLUSHED_CALLS && (!buffered() || mayOverflow());

@@ -31,8 +31,9 @@ import net.bytebuddy.jar.asm.TypePath;
  *
  * <p>Instructions are counted in a new local variable, with one {@code iinc} before each instruction that can throw and
  * before each branch or jump target. The variable is added to the thread's counters when the method returns or throws
- * (see {@link CatchAllHandler}). It is also added before calls and monitors, where the JVM may exit or the thread may wait
- * for ever, and at the heads of loops, so that a snapshot is up to date. {@link InstructionCounter} has the exceptions.
+ * (see {@link CatchAllHandler}). It is also added before calls and monitors, where the JVM may exit or the thread may
+ * wait for ever, and at the heads of loops, so that a snapshot is up to date. {@link InstructionCounter} has the
+ * exceptions.
  */
 public final class CountingMethodVisitor extends MethodVisitor {
     private final MethodPlan plan;

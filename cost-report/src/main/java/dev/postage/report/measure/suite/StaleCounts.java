@@ -23,8 +23,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the counts files that are left over from other code than today's. A file is stale if the build has compiled one of its classes
- * differently since, or if a later file has one of its tests with another version of a library, a resource or a class.
+ * Finds the counts files that are left over from other code than today's. A file is stale if the build has compiled one
+ * of its classes differently since, or if a later file has one of its tests with another version of a library, a
+ * resource or a class.
  */
 final class StaleCounts {
     private final Collection<Path> classFolders;

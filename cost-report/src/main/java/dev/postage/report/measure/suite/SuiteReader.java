@@ -40,7 +40,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,7 +74,7 @@ public final class SuiteReader {
     private final List<ProcessCost> processes = new ArrayList<>();
     private final List<OutsideWork> outside = new ArrayList<>();
     private final List<String> snapshots = new ArrayList<>();
-    private final Set<String> libraryWarnings = new TreeSet<>();
+    private final Set<String> warnings = new TreeSet<>();
 
     /** Names the tests that only have counts of other code than today's; empty if there are none. */
     private Optional<String> staleTests = Optional.empty();
@@ -89,16 +88,11 @@ public final class SuiteReader {
      *
      * @param directory what the names are relative to
      * @param names files, folders and patterns; if empty, the folders that the manual suggests
-     * @param notes is told which files are left out
      * @throws IOException if a file is missing or damaged, the files were counted under different conditions, no test ran, or
      *     a requested metric could not be counted. The message tells the user what to do
      */
-    public static SuiteCost read(Path directory, List<String> names, Consumer<String> notes) throws IOException {
-        SuiteReader reader = new SuiteReader(false);
-        Set<Path> found = new CountsFiles(directory).find(names);
-        reader.unfinished.addAll(CountsFiles.unfinished(found));
-        reader.leaveOutStale(found, directory, notes);
-        return reader.readAll(directory, found, Optional.empty());
+    public static SuiteCost read(Path directory, List<String> names) throws IOException {
+        return new SuiteReader(false).readAll(directory, names, Optional.empty());
     }
 
     /**
@@ -106,14 +100,36 @@ public final class SuiteReader {
      * damaged only loses its own tests.
      */
     public static SuiteCost read(Path directory, List<String> names, BuildFolders build) throws IOException {
-        SuiteReader reader = new SuiteReader(true);
+        return new SuiteReader(true).readAll(directory, names, Optional.of(build));
+    }
+
+    private SuiteCost readAll(Path directory, List<String> names, Optional<BuildFolders> given) throws IOException {
         Set<Path> found = new CountsFiles(directory).find(names);
-        reader.unfinished.addAll(CountsFiles.unfinished(found));
-        return reader.readAll(directory, found, Optional.of(build));
+        unfinished.addAll(CountsFiles.unfinished(found));
+        if (!oneBuild) {
+            leaveOutStale(found, directory);
+        }
+        Set<List<BuildFolders>> builds = new LinkedHashSet<>();
+        for (Path file : found) {
+            Optional<BuildFolders> build = given.isPresent() ? given : BuildFolders.describedBeside(file);
+            try {
+                RawCounts counts = counts(file);
+                boolean hasMainCode = counts.code().isPresent()
+                        && code.addClasses(counts.code().get(), build.map(BuildFolders::layout));
+                add(file, counts, hasMainCode);
+                builds.add(given.isPresent() ? List.of(given.get()) : candidates(file, directory));
+            } catch (IOException e) {
+                if (!oneBuild || !(e.getCause() instanceof CountsFormatException)) {
+                    throw e;
+                }
+                unfinished.add(file.getFileName().toString());
+            }
+        }
+        return suite(builds);
     }
 
     /** If all files are stale, they stay, so that the report has something to show. */
-    private void leaveOutStale(Set<Path> found, Path directory, Consumer<String> notes) throws IOException {
+    private void leaveOutStale(Set<Path> found, Path directory) throws IOException {
         Set<Path> classFolders = new HashSet<>();
         for (Path file : found) {
             candidates(file, directory)
@@ -129,36 +145,17 @@ public final class SuiteReader {
         if (!tests.isEmpty()) {
             staleTests = Optional.of(tests.first() + (tests.size() > 1 ? " and " + (tests.size() - 1) + " more" : "")
                     + " only ran before the code changed. Run the tests again, or delete the old counts files.");
+            warnings.add(staleTests.get());
         }
         if (!old.isEmpty() && old.size() < found.size()) {
             old.forEach(found::remove);
-            notes.accept("left out " + old.size() + " of the counts files, such as "
-                    + old.get(0).getFileName() + ", because the code has changed since they were written");
+            warnings.add("Left out " + old.size() + " of the counts files, such as "
+                    + old.get(0).getFileName() + ", because the code has changed since they were written.");
         }
     }
 
     private static List<BuildFolders> candidates(Path file, Path directory) throws IOException {
         return BuildFolders.describedBeside(file).map(List::of).orElseGet(() -> BuildFolders.around(file, directory));
-    }
-
-    private SuiteCost readAll(Path directory, Set<Path> found, Optional<BuildFolders> given) throws IOException {
-        Set<List<BuildFolders>> builds = new LinkedHashSet<>();
-        for (Path file : found) {
-            Optional<BuildFolders> build = given.isPresent() ? given : BuildFolders.describedBeside(file);
-            try {
-                RawCounts counts = counts(file);
-                boolean hasMainCode = counts.code().isPresent()
-                        && code.addClasses(counts.code().get(), build.map(BuildFolders::layout));
-                add(file, counts, hasMainCode);
-                builds.add(build.map(List::of).orElseGet(() -> BuildFolders.around(file, directory)));
-            } catch (IOException e) {
-                if (!oneBuild || !(e.getCause() instanceof CountsFormatException)) {
-                    throw e;
-                }
-                unfinished.add(file.getFileName().toString());
-            }
-        }
-        return suite(builds);
     }
 
     private static RawCounts counts(Path file) throws IOException {
@@ -200,7 +197,7 @@ public final class SuiteReader {
             snapshots.add(file.getFileName().toString());
         }
         Optional.ofNullable(counts.fingerprint().get(Observations.LIBRARY_WARNINGS))
-                .ifPresent(libraryWarnings::add);
+                .ifPresent(warnings::add);
         watched.addAll(RepeatedCall.in(counts.fingerprint()));
         reads = reads.plus(SuiteReads.in(counts.fingerprint()));
         addMetrics(counts, decoder);
@@ -286,7 +283,7 @@ public final class SuiteReader {
                             + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on,"
                             + " the agent"
                             + " does not count tests separately"
-                            + libraryWarnings.stream()
+                            + warnings.stream()
                                     .findFirst()
                                     .map(warning -> ". " + warning)
                                     .orElse(""));
@@ -324,7 +321,7 @@ public final class SuiteReader {
                         .filter(any -> tests.values().stream()
                                 .anyMatch(test -> test.row().isRequest())),
                 List.copyOf(snapshots),
-                List.copyOf(libraryWarnings),
+                List.copyOf(warnings),
                 outside.stream()
                         .reduce(OutsideWork::plus)
                         .filter(all -> all.jvms() == files.size() && unfinished.isEmpty()),
