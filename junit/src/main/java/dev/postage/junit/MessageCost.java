@@ -52,7 +52,7 @@ public @interface MessageCost {
      */
     String[] inside() default {};
 
-    /** Whether to also count the tasks that the counted methods hand to executors and new threads. */
+    /** Has no effect: the tasks that the counted methods hand to executors and new threads are always counted. */
     boolean follow() default false;
 
     /**

@@ -53,10 +53,11 @@ public final class BackgroundCost {
         return background.equals(BYTES) ? Metric.BYTES : Metric.INSTRUCTIONS;
     }
 
-    /** The cost with these metrics if only some threads are counted, even if there are no others yet. */
+    /** The cost with these metrics if only some threads or methods are counted, even if there are no others yet. */
     static Cost addedTo(Cost cost, List<RunSet> measurements) {
         Fingerprint conditions = cost.runs().fingerprint();
-        boolean selects = !Set.of("", "*").contains(conditions.entries().getOrDefault(Fingerprint.THREADS, ""));
+        boolean selects = !Set.of("", "*").contains(conditions.entries().getOrDefault(Fingerprint.THREADS, ""))
+                || conditions.entries().containsKey(Fingerprint.INSIDE);
         // beside a test's requests runs its client, and a service has a row for its background
         return selects && !conditions.countsRequests() && cost.serviceRow().isEmpty()
                 ? addedTo(addedTo(cost, METRIC, measurements), BYTES, measurements)

@@ -49,7 +49,7 @@ import java.util.stream.Collectors;
  * @param leftOut tests whose counts cannot be trusted, and which are not among {@code tests}
  * @param process all the work of the JVMs that handled requests; empty unless a row is that of a request
  * @param snapshots the names of the files that were written while their JVMs were still running
- * @param libraryWarnings the agent's sentences about libraries that it does not support
+ * @param libraryWarnings sentences about libraries that the agent does not support, and about stale counts files
  * @param account JSON of earlier releases does not have it
  * @param lines present if the tests were counted by source line
  */

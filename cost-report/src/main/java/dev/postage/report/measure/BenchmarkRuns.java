@@ -76,12 +76,10 @@ final class BenchmarkRuns {
                 .at(List.of(1L, length, 2 * length));
     }
 
-    /** The first operation also loads classes, so the second decides. Work that is not counted may be slow: the set-up of a batch, and tasks for other threads. */
+    /** The first operation also loads classes, so the second decides. A batch's uncounted set-up may be slow. */
     private static long lengthAfter(Run trial, BenchmarkCase benchmark) {
-        boolean handsOver = trial.handovers().values().stream().anyMatch(work -> work.tasks() > 0);
         Counts second =
                 trial.measured().total().minus(trial.beginnings().get(1L).total());
-        return RunBudget.lengthOfBenchmark(
-                RunBudget.effort(second), benchmark.runsInBatches() || handsOver ? RunBudget.FEW : MOST);
+        return RunBudget.lengthOfBenchmark(RunBudget.effort(second), benchmark.runsInBatches() ? RunBudget.FEW : MOST);
     }
 }

@@ -52,8 +52,7 @@ record TreeRecorder(String scenario, TreeShape shape, Listener listener) {
             listener.note("It draws the same random numbers in every run. If it stores them as IDs, they collide.");
         }
         if (run.lacksHandedOverWork()) {
-            listener.note("Work handed to other threads is not included. Add --follow, and make the program wait for"
-                    + " that work before it exits.");
+            listener.note("Some tasks that were handed to other threads never ran, so they are not included.");
         }
     }
 }

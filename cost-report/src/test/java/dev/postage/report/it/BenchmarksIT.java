@@ -122,16 +122,14 @@ final class BenchmarksIT {
     }
 
     @Test
-    void measuresFewOperationsIfTheyHandTheirWorkToAnotherThread() throws Exception {
+    void countsTheWorkThatAnOperationHandsToAnotherThread() throws Exception {
         JmhProject project = new JmhProject(folder, JmhProject.NEWEST);
         project.compile("""
                 final java.util.concurrent.ExecutorService pool = java.util.concurrent.Executors.newSingleThreadExecutor();
                 @Benchmark public Object waits() throws Exception { return pool.submit(() -> new long[1_000_000]).get(); }
                 """, "");
 
-        assertThat(project.run("count --no-lines --json out.json").ends(0).out())
-                .contains("--follow");
-        assertThat(project.rows()).singleElement().asString().startsWith("shop.Bench#waits: 10 operations");
+        project.run("count --no-lines --limit *:bytes<=8000000").ends(3);
     }
 
     @Test

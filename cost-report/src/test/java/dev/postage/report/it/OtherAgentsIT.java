@@ -6,9 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.postage.report.launch.programs.Growing;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,21 +41,47 @@ final class OtherAgentsIT {
     @Tag("ci")
     @Test
     void anotherAgentIsNamedAndItsNumbersAreNotComparedWithThoseWithoutIt() throws Exception {
-        Path jacoco = jacoco();
-        String word = "-javaagent:" + jacoco + "=destfile=" + folder.resolve("{n}.exec");
+        String word = "-javaagent:" + idleAgent() + "=" + folder.resolve("{n}.log");
         assertThat(count(List.of(word), "--save-baseline", "main").ends(0).out())
-                .contains("\nOther agents in the measured JVM: " + jacoco.getFileName()
-                        + " (after). The counts include the code that they add.\n");
+                .contains("\nOther agents in the measured JVM: idle.jar (after)."
+                        + " The counts include the code that they add.\n");
         JsonNode result =
                 new ObjectMapper().readTree(folder.resolve("result.json").toFile());
-        assertThat(result.at("/fingerprint/other.agents").asText()).isEqualTo(jacoco.getFileName() + " (after)");
-        assertThat(result.at("/fingerprint/other.agents.arguments").asText())
-                .isEqualTo("-javaagent:" + jacoco.getFileName() + "=***");
-        assertThat(folder.resolve("8.exec")).isNotEmptyFile();
+        assertThat(result.at("/fingerprint/other.agents").asText()).isEqualTo("idle.jar (after)");
+        assertThat(result.at("/fingerprint/other.agents.arguments").asText()).isEqualTo("-javaagent:idle.jar=***");
 
         assertThat(count(List.of(), "--baseline", "main").ends(4).out())
-                .contains("    other.agents: " + jacoco.getFileName() + " (after) -> (none)\n")
+                .contains("    other.agents: idle.jar (after) -> (none)\n")
                 .doesNotContain("Other agents in the measured JVM");
+    }
+
+    @Tag("ci")
+    @Test
+    void aScenarioCostsTheSameWithJacoco() throws Exception {
+        count(List.of(), "--save-baseline", "main").ends(0);
+        String word = "-javaagent:" + jacoco() + "=destfile=" + folder.resolve("{n}.exec");
+
+        assertThat(count(List.of(word), "--baseline", "main", "--limit", "*:instructions<=+0%")
+                        .ends(0)
+                        .out())
+                .doesNotContain("Other agents in the measured JVM");
+        assertThat(folder.resolve("8.exec")).isNotEmptyFile();
+    }
+
+    /** An agent that does nothing. */
+    public static final class Idle {
+        private Idle() {}
+
+        public static void premain(String options) {}
+    }
+
+    private Path idleAgent() throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().putValue("Premain-Class", Idle.class.getName());
+        Path jar = folder.resolve("idle.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        return jar;
     }
 
     private static Path jacoco() {

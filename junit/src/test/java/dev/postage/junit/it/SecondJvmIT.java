@@ -28,13 +28,12 @@ class SecondJvmIT {
     }
 
     @Test
-    void namesTasksThatAreHandedToOtherThreads() throws IOException, InterruptedException {
+    void countsTasksThatAreHandedToOtherThreads() throws IOException, InterruptedException {
         assertThat(run(List.of(), "--select-class=" + SAMPLES + "HandoverCosts").out())
-                .contains("2.0 tasks per message were handed over to other threads, where they are not counted."
-                        + " To count them, set follow = true in @MessageCost.");
+                .doesNotContain("not counted");
         assertThat(project.resolve("target/postage/" + SAMPLES + "HandoverCosts.twoTasks.json"))
                 .content()
-                .contains("\"tasks\" : 20");
+                .contains("byte[]");
     }
 
     @Test

@@ -59,8 +59,7 @@ public record SuiteAgent(Path jar, Path classCache, List<String> options) {
 
     /** Adds its settings. The build puts the default options before its own, and replaces {@code {counts}} with a folder. */
     void writeTo(BuildExchange exchange) throws IOException {
-        String all = Stream.concat(
-                        Stream.of("out={counts}/{pid}.counts", "woven=" + classCache, "jacoco=skip"), options.stream())
+        String all = Stream.concat(Stream.of("out={counts}/{pid}.counts", "woven=" + classCache), options.stream())
                 .map(option -> option.replace(",", ",,"))
                 .collect(Collectors.joining(","));
         exchange.set("agent", List.of("-javaagent:" + jar + "=" + all));

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  * @param code the code that the JVMs loaded
  * @param process empty unless a row is that of a request
  * @param snapshots the names of the files that were written while their JVMs were still running
- * @param libraryWarnings the agent's sentences about libraries that it does not support
+ * @param libraryWarnings sentences about libraries that the agent does not support, and about stale counts files
  * @param outside the rest of their work; empty unless every counts file has it
  * @param background what the main code's methods cost on the threads that worked for no row
  * @param watched what the agent saw while it looked for repeated work

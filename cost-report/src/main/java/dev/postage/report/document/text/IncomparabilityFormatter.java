@@ -115,7 +115,7 @@ public final class IncomparabilityFormatter {
                                                     .filter(metric ->
                                                             metric.type().isBackground())
                                                     .isPresent()
-                                            ? " It only exists if --delivery or --threads leaves threads out."
+                                            ? " It only exists if --delivery, --inside or --threads leaves threads out."
                                             : "")));
         }
         Obstacle.OtherMessages messages = (Obstacle.OtherMessages) obstacle;
@@ -170,13 +170,24 @@ public final class IncomparabilityFormatter {
                 case Fingerprint.UNIT ->
                     reasons.add(reason("Baseline " + baseline + " counts " + before + ", but this run counts " + now
                             + ". Run both with the same JIT flags."));
+                case Fingerprint.AGENT_VERSION ->
+                    reasons.add(reason("Postage now counts work that baseline " + baseline
+                            + " left out. Save the baseline again."));
                 default -> others.add(difference(difference));
             }
         }
         if (!others.isEmpty()) {
             reasons.add(new Reason("Baseline " + baseline + " was recorded under different conditions:", others));
         }
+        if (differences.stream().anyMatch(IncomparabilityFormatter::countedJacoco)) {
+            reasons.add(reason("Postage no longer counts JaCoCo's probes. Save the baseline again."));
+        }
         return reasons;
+    }
+
+    private static boolean countedJacoco(Fingerprint.Difference difference) {
+        return difference.name().equals(Fingerprint.OTHER_AGENTS)
+                && value(difference.before()).contains("jacoco");
     }
 
     private static Reason reason(String sentence) {

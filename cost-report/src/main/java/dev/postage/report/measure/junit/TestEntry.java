@@ -1,5 +1,7 @@
 package dev.postage.report.measure.junit;
 
+import static dev.postage.report.runs.EarlierAgent.FOLLOWING;
+
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
@@ -23,7 +25,6 @@ import java.util.stream.Stream;
  * @param recorded its cost
  */
 public record TestEntry(String baseline, String name, Recorded recorded) {
-    private static final String FOLLOWING = " and the tasks they hand over";
 
     /** Ends the name of an overloaded test method, which returns nothing or, if it suspends, an object. */
     private static final String DESCRIPTOR = "\\([^() ]*\\)(V|Ljava/lang/Object;)$";
@@ -68,7 +69,8 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
             }
         });
         if (countsTheSame(now, body)) {
-            conditions.replace(Fingerprint.INSIDE, now.entries().get(Fingerprint.INSIDE));
+            String following = inside(recorded.fingerprint()).endsWith(FOLLOWING) ? FOLLOWING : "";
+            conditions.replace(Fingerprint.INSIDE, inside(now) + following);
         }
         return (countsBody(now, body) ? withBody(body) : recorded).with(new Fingerprint(conditions));
     }
@@ -93,14 +95,14 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
 
     /** Whether both count the same methods or requests, or both count the body of their test. */
     boolean countsTheSame(Fingerprint now, String body) {
-        String before = inside(recorded.fingerprint());
+        String before = inside(recorded.fingerprint()).replace(FOLLOWING, "");
         String after = inside(now);
         if (now.countsRequests()) {
             return now.entries()
                     .get(Fingerprint.THREADS)
                     .equals(recorded.fingerprint().entries().get(Fingerprint.THREADS));
         }
-        if (before.endsWith(FOLLOWING) != after.endsWith(FOLLOWING) || after.isEmpty()) {
+        if (after.isEmpty()) {
             return false;
         }
         boolean bodies = countsBody(now, body) && recordedBody().isPresent();
@@ -176,7 +178,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
     }
 
     private static boolean countsBody(Fingerprint now, String body) {
-        return inside(now).replace(FOLLOWING, "").equals(body);
+        return inside(now).equals(body);
     }
 
     private static String inside(Fingerprint conditions) {

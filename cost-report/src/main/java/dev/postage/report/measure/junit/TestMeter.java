@@ -124,7 +124,6 @@ public final class TestMeter implements TestCheck.Meter, Listener {
                         System.getProperty("os.arch"),
                         plan.inheritedOptions(),
                         plan.inside(),
-                        plan.follows(),
                         plan.clock(),
                         messages)
                 .map(String::valueOf);

@@ -28,16 +28,10 @@ import org.junit.jupiter.api.Test;
 /** Every format names the work that was handed to other threads and not counted. */
 final class HandedOverTest {
     @Test
-    void everyFormatSaysHowManyTasksAndHowToCountThem() throws Exception {
+    void theUnfollowedTasksOfOlderCountsReachTheJson() throws Exception {
         ReportDocument report = ReportDocument.read(report(2, 1).json());
         assertThat(report.measured().get(0).costs().handedOver()).contains(new Costs.HandedOver(200, 100));
         assertThat(report.exitCode()).isEqualTo(report(0, 0).exitCode());
-        assertThat(formats(report))
-                .allSatisfy(text -> assertThat(text)
-                        .contains("2.0 tasks per message", "1.0 coroutines per message", "add --follow"));
-        assertThat(TestOutput.render(ReportDocument.read(report.json().replace("\"till\"", "\"TillTest#adds\""))))
-                .contains("follow = true")
-                .doesNotContain("--follow");
     }
 
     @Test
