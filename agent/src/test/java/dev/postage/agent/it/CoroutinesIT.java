@@ -54,7 +54,7 @@ class CoroutinesIT {
         assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
         assertThat(counts.fingerprint()).containsKey("program.followedTasks");
         // to Dispatchers.IO and to the pool; what runBlocking's own thread dispatches to it stays there
-        assertThat(new MetricTotals(counts).total("handoffs", Mark.Kind.EXIT)).isEqualTo(6);
+        assertThat(new MetricTotals(counts).onThread("handoffs", "main")).isEqualTo(6);
     }
 
     @Test

@@ -42,6 +42,15 @@ record MetricTotals(RawCounts counts) {
                 .sum();
     }
 
+    /** The count of the threads with this name, at exit. */
+    long onThread(String label, String name) {
+        return snapshot(Mark.Kind.EXIT).threads().stream()
+                .filter(thread -> thread.name().equals(name))
+                .flatMap(thread -> thread.methods().stream())
+                .mapToLong(method -> value(label, method.extra()))
+                .sum();
+    }
+
     /** The count from the start of the first delivery to the end of the last. */
     long inDeliveries(String label) {
         return total(label, Mark.Kind.LAST_END) - total(label, Mark.Kind.FIRST_BEGIN);

@@ -66,7 +66,7 @@ class SqlIT {
                 .quick());
 
         Map<String, Long> expected = expectedItems();
-        expected.keySet().removeAll(List.of("select ? as reflected", "select ? as elsewhere"));
+        expected.remove("select ? as reflected");
         expected.put("select ? as internal", (long) UNITS);
         // the proxies prepare the driver's statement through reflection
         expected.put("(unknown statements)", expected.remove("select ? as unwrapped"));

@@ -18,6 +18,8 @@ final class RunReader {
     /** Observed: a snapshot of a polling consumer had 2 of 195,639 objects in its paths only. */
     private static final int LIVE_TOLERANCE_DIVISOR = 1_000;
 
+    private static final String JACOCO = "org.jacoco.agent.rt.";
+
     private final long n;
     private final RawCounts counts;
     private final ThreadFilter filter;
@@ -250,7 +252,10 @@ final class RunReader {
                 raw.methods(),
                 raw.hiddenCounted(),
                 raw.hiddenUncounted(),
-                CountsDecoder.uncounted(raw.excluded()),
+                // JaCoCo's agent is no part of the program, so no work can have moved there
+                CountsDecoder.uncounted(raw.excluded().stream()
+                        .filter(type -> !type.className().startsWith(JACOCO))
+                        .toList()),
                 CountsDecoder.uncounted(raw.failed()));
     }
 }

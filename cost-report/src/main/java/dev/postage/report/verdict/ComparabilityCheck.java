@@ -8,6 +8,8 @@ import dev.postage.report.baseline.legacy.LegacyBaselines;
 import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.size.Scaling;
@@ -15,6 +17,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
 import dev.postage.report.runs.EarlierAgent;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.runs.UncountedReach;
@@ -50,6 +53,8 @@ final class ComparabilityCheck {
         if (recorded.isPresent()
                 && obstacles.stream().allMatch(Verdict.Obstacle::ofAPart)
                 && countsMore(recorded.get(), cost, limits)) {
+            // saving again is all that there is to say
+            obstacles.removeIf(Verdict.Obstacle.OtherThreads.class::isInstance);
             obstacles.add(otherAgent(recorded.get().fingerprint(), cost.runs().fingerprint()));
         }
         limits.stream()
@@ -82,6 +87,14 @@ final class ComparabilityCheck {
                 .anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
     }
 
+    /** The class path of a test has Postage's own jar, so its digest also changes with each release. */
+    private static boolean hasChanged(Recorded before, Cost cost) {
+        if (before.fingerprint().entries().containsKey(Observations.TEST_INPUTS)) {
+            return before.movedTo(Recorded.of(cost), Measure.steady(Metric.INSTRUCTIONS)) != 0;
+        }
+        return !isSameProgram(before.fingerprint(), cost.runs().fingerprint());
+    }
+
     private static boolean isSameProgram(Fingerprint then, Fingerprint now) {
         String digest = then.entries().get(PlatformChange.PROGRAM_DIGEST);
         return digest != null && digest.equals(now.entries().get(PlatformChange.PROGRAM_DIGEST));
@@ -96,8 +109,7 @@ final class ComparabilityCheck {
     /** Finds busy threads that the user has not left out. An older baseline cannot tell whether work has moved there. */
     private static Optional<Verdict.Obstacle> otherThreads(Recorded before, Cost cost) {
         Fingerprint conditions = cost.runs().fingerprint();
-        boolean changedInside = conditions.entries().containsKey(Fingerprint.INSIDE)
-                && !isSameProgram(before.fingerprint(), conditions);
+        boolean changedInside = conditions.entries().containsKey(Fingerprint.INSIDE) && hasChanged(before, cost);
         if (!changedInside
                 && !Fingerprint.DELIVERING.equals(conditions.entries().get(Fingerprint.THREADS))) {
             return Optional.empty();

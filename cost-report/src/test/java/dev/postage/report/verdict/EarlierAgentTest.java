@@ -79,6 +79,17 @@ final class EarlierAgentTest {
     }
 
     @Test
+    void theCountsOfATestSayWhetherItHasChanged() throws Exception {
+        Map<String, String> test = Map.of(
+                Fingerprint.AGENT_VERSION, EARLIER, Fingerprint.INSIDE, METHOD, Observations.TEST_INPUTS, "unknown");
+
+        assertThat(verdict(test, program("other", 4_000).helper(WORKER, 50_000)))
+                .isEqualTo(new Verdict.Pass());
+        assertThat(verdict(test, program("other", 100).helper(WORKER, 50_000)))
+                .isInstanceOf(Verdict.NotComparable.class);
+    }
+
+    @Test
     void aBaselineWithTheProbesOfJacocoIsToBeSavedAgain() {
         Fingerprint.Difference agents = new Fingerprint.Difference(
                 Fingerprint.OTHER_AGENTS, Optional.of("jacocoagent.jar (after)"), Optional.of(""));
@@ -87,11 +98,14 @@ final class EarlierAgentTest {
                 .contains("  Postage no longer counts JaCoCo's probes. Save the baseline again.");
     }
 
-    /** The baseline has 4,000 instructions of the program "same", and no figure for other threads. */
     private static Verdict verdict(String agent, String inside, SampleProgram now) throws Exception {
+        return verdict(Map.of(Fingerprint.AGENT_VERSION, agent, Fingerprint.INSIDE, inside), now);
+    }
+
+    /** The baseline has 4,000 instructions of the program "same", and no figure for other threads. */
+    private static Verdict verdict(Map<String, String> conditions, SampleProgram now) throws Exception {
         Recorded entry = Recorded.of(cost(anywhere("same", 4_000)));
-        Recorded saved = entry.with(
-                entry.fingerprint().with(Map.of(Fingerprint.AGENT_VERSION, agent, Fingerprint.INSIDE, inside)));
+        Recorded saved = entry.with(entry.fingerprint().with(conditions));
         BaselineFile baseline = new BaselineFile("main", true, new TreeMap<>(Map.of("raw", saved)));
         return new Judge(Optional.of(baseline), List.of())
                 .judge(cost(now), List.of())
