@@ -8,11 +8,14 @@ import dev.postage.report.baseline.legacy.LegacyBaselines;
 import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
+import dev.postage.report.runs.EarlierAgent;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.PlatformChange;
@@ -43,7 +46,7 @@ final class ComparabilityCheck {
             obstacles.add(new Verdict.Obstacle.OtherUnit(unit));
         }
         recorded.filter(before -> !before.figures().metrics().contains(BackgroundCost.METRIC))
-                .flatMap(before -> otherThreads(cost))
+                .flatMap(before -> otherThreads(before, cost))
                 .ifPresent(obstacles::add);
         laterWork(cost).ifPresent(obstacles::add);
         String stored = cost.runs().fingerprint().entries().get(Observations.STORED);
@@ -51,6 +54,13 @@ final class ComparabilityCheck {
             obstacles.add(new Verdict.Obstacle.StoredState(stored));
         }
         recorded.ifPresent(before -> addDifferences(before, cost, obstacles));
+        if (recorded.isPresent()
+                && obstacles.stream().allMatch(Verdict.Obstacle::ofAPart)
+                && countsMore(recorded.get(), cost, limits)) {
+            // saving again is all that there is to say
+            obstacles.removeIf(Verdict.Obstacle.OtherThreads.class::isInstance);
+            obstacles.add(otherAgent(recorded.get().fingerprint(), cost.runs().fingerprint()));
+        }
         limits.stream()
                 .flatMap(limit ->
                         unmeasured(limit, recorded, cost)
@@ -61,10 +71,51 @@ final class ComparabilityCheck {
         return List.copyOf(obstacles);
     }
 
+    /** Whether the baseline's agent left out tasks, or work that now makes the same program break a limit. */
+    private static boolean countsMore(Recorded before, Cost cost, List<Limit> limits) {
+        Fingerprint then = before.fingerprint();
+        Fingerprint now = cost.runs().fingerprint();
+        if (EarlierAgent.missedTasks(then, now)) {
+            return true;
+        }
+        if (!EarlierAgent.saved(then, now)
+                || !isSameProgram(then, now)
+                || PlatformChange.between(then, now).isPresent()) {
+            return false;
+        }
+        List<MetricId> shared = cost.figures().metricsSharedWith(before.figures());
+        return limits.stream()
+                .filter(limit ->
+                        limit.needsBaseline() && shared.contains(limit.measure().id()))
+                .map(limit -> LimitChecker.check(limit, cost, Optional.of(before), Optional.empty()))
+                .anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
+    }
+
+    /** The class path of a test has Postage's own jar, so its digest also changes with each release. */
+    private static boolean hasChanged(Recorded before, Cost cost) {
+        if (before.fingerprint().entries().containsKey(Observations.TEST_INPUTS)) {
+            return before.movedTo(Recorded.of(cost), Measure.steady(Metric.INSTRUCTIONS)) != 0;
+        }
+        return !isSameProgram(before.fingerprint(), cost.runs().fingerprint());
+    }
+
+    private static boolean isSameProgram(Fingerprint then, Fingerprint now) {
+        String digest = then.entries().get(PlatformChange.PROGRAM_DIGEST);
+        return digest != null && digest.equals(now.entries().get(PlatformChange.PROGRAM_DIGEST));
+    }
+
+    private static Verdict.Obstacle otherAgent(Fingerprint then, Fingerprint now) {
+        return new Verdict.Obstacle.OtherFingerprint(then.differencesTo(now).stream()
+                .filter(difference -> difference.name().equals(Fingerprint.AGENT_VERSION))
+                .toList());
+    }
+
     /** Finds busy threads that the user has not left out. An older baseline cannot tell whether work has moved there. */
-    private static Optional<Verdict.Obstacle> otherThreads(Cost cost) {
+    private static Optional<Verdict.Obstacle> otherThreads(Recorded before, Cost cost) {
         Fingerprint conditions = cost.runs().fingerprint();
-        if (!Fingerprint.DELIVERING.equals(conditions.entries().get(Fingerprint.THREADS))) {
+        boolean changedInside = conditions.entries().containsKey(Fingerprint.INSIDE) && hasChanged(before, cost);
+        if (!changedInside
+                && !Fingerprint.DELIVERING.equals(conditions.entries().get(Fingerprint.THREADS))) {
             return Optional.empty();
         }
         SortedMap<String, Counts> pools = cost.busyOthers();

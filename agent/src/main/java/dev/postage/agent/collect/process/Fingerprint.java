@@ -25,7 +25,7 @@ public final class Fingerprint {
     };
 
     /** Raise it when a change moves cold costs but keeps the version, so that older baselines get their allowance for that. */
-    private static final String REVISION = "+2";
+    private static final String REVISION = "+3";
 
     private final Instrumentation vm;
     private final String pinned;
@@ -63,6 +63,9 @@ public final class Fingerprint {
         entries.put("reference.size", String.valueOf(1 << PostageLayout.arrayShift[1]));
         entries.put("pinned", pinned);
         entries.put("unit.counted", unit);
+        if (PostageTasks.followedAny) {
+            entries.put("program.followedTasks", "true");
+        }
         if (PostageTasks.pending() > 0) {
             entries.put("program.pendingTasks", String.valueOf(PostageTasks.pending()));
         }

@@ -25,6 +25,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.MetricLabels;
 import dev.postage.report.runs.Observations;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,14 +74,17 @@ public final class SuiteReader {
     private final List<ProcessCost> processes = new ArrayList<>();
     private final List<OutsideWork> outside = new ArrayList<>();
     private final List<String> snapshots = new ArrayList<>();
-    private final Set<String> libraryWarnings = new TreeSet<>();
+    private final Set<String> warnings = new TreeSet<>();
+
+    /** Names the tests that only have counts of other code than today's; empty if there are none. */
+    private Optional<String> staleTests = Optional.empty();
 
     private SuiteReader(boolean oneBuild) {
         this.oneBuild = oneBuild;
     }
 
     /**
-     * Reads the counts files that the user named.
+     * Reads the counts files that the user named, except those of other code than today's.
      *
      * @param directory what the names are relative to
      * @param names files, folders and patterns; if empty, the folders that the manual suggests
@@ -102,6 +106,9 @@ public final class SuiteReader {
     private SuiteCost readAll(Path directory, List<String> names, Optional<BuildFolders> given) throws IOException {
         Set<Path> found = new CountsFiles(directory).find(names);
         unfinished.addAll(CountsFiles.unfinished(found));
+        if (!oneBuild) {
+            leaveOutStale(found, directory);
+        }
         Set<List<BuildFolders>> builds = new LinkedHashSet<>();
         for (Path file : found) {
             Optional<BuildFolders> build = given.isPresent() ? given : BuildFolders.describedBeside(file);
@@ -110,7 +117,7 @@ public final class SuiteReader {
                 boolean hasMainCode = counts.code().isPresent()
                         && code.addClasses(counts.code().get(), build.map(BuildFolders::layout));
                 add(file, counts, hasMainCode);
-                builds.add(build.map(List::of).orElseGet(() -> BuildFolders.around(file, directory)));
+                builds.add(given.isPresent() ? List.of(given.get()) : candidates(file, directory));
             } catch (IOException e) {
                 if (!oneBuild || !(e.getCause() instanceof CountsFormatException)) {
                     throw e;
@@ -119,6 +126,36 @@ public final class SuiteReader {
             }
         }
         return suite(builds);
+    }
+
+    /** If all files are stale, they stay, so that the report has something to show. */
+    private void leaveOutStale(Set<Path> found, Path directory) throws IOException {
+        Set<Path> classFolders = new HashSet<>();
+        for (Path file : found) {
+            candidates(file, directory)
+                    .forEach(build -> classFolders.addAll(build.layout().classFolders()));
+        }
+        classFolders.removeIf(folder -> !Files.isDirectory(folder));
+        StaleCounts stale = new StaleCounts(classFolders);
+        for (Path file : found) {
+            stale.add(file, counts(file));
+        }
+        List<Path> old = stale.files();
+        SortedSet<String> tests = stale.testsWithoutCounts();
+        if (!tests.isEmpty()) {
+            staleTests = Optional.of(tests.first() + (tests.size() > 1 ? " and " + (tests.size() - 1) + " more" : "")
+                    + " only ran before the code changed. Run the tests again, or delete the old counts files.");
+            warnings.add(staleTests.get());
+        }
+        if (!old.isEmpty() && old.size() < found.size()) {
+            old.forEach(found::remove);
+            warnings.add("Left out " + old.size() + " of the counts files, such as "
+                    + old.get(0).getFileName() + ", because the code has changed since they were written.");
+        }
+    }
+
+    private static List<BuildFolders> candidates(Path file, Path directory) throws IOException {
+        return BuildFolders.describedBeside(file).map(List::of).orElseGet(() -> BuildFolders.around(file, directory));
     }
 
     private static RawCounts counts(Path file) throws IOException {
@@ -160,7 +197,7 @@ public final class SuiteReader {
             snapshots.add(file.getFileName().toString());
         }
         Optional.ofNullable(counts.fingerprint().get(Observations.LIBRARY_WARNINGS))
-                .ifPresent(libraryWarnings::add);
+                .ifPresent(warnings::add);
         watched.addAll(RepeatedCall.in(counts.fingerprint()));
         reads = reads.plus(SuiteReads.in(counts.fingerprint()));
         addMetrics(counts, decoder);
@@ -246,7 +283,7 @@ public final class SuiteReader {
                             + " test=package.Class#method or delivery=package.Class#method. With apart=off or pin=on,"
                             + " the agent"
                             + " does not count tests separately"
-                            + libraryWarnings.stream()
+                            + warnings.stream()
                                     .findFirst()
                                     .map(warning -> ". " + warning)
                                     .orElse(""));
@@ -284,14 +321,16 @@ public final class SuiteReader {
                         .filter(any -> tests.values().stream()
                                 .anyMatch(test -> test.row().isRequest())),
                 List.copyOf(snapshots),
-                List.copyOf(libraryWarnings),
+                List.copyOf(warnings),
                 outside.stream()
                         .reduce(OutsideWork::plus)
                         .filter(all -> all.jvms() == files.size() && unfinished.isEmpty()),
                 List.copyOf(background),
                 List.copyOf(watched),
                 reads,
-                Stream.concat(problems.ofWholeSuite(project.files()), missing).toList());
+                Stream.of(problems.ofWholeSuite(project.files()), missing, staleTests.stream())
+                        .flatMap(sentences -> sentences)
+                        .toList());
     }
 
     /** A missing class is an error only if no JVM has it. */
