@@ -3,7 +3,7 @@ def till = new File(basedir, "till/Ann's target, too/postage")
 
 assert text('save.log').contains('Skipped, because this build saves the baseline')
 assert text('shop/baselines/main.tests').contains('shop.ShopIT.opens')
-assert text('shop/baselines/main.tests').contains('org.jacoco.agent')
+assert !text('shop/baselines/main.tests').contains('org.jacoco.agent')
 assert new File(basedir, 'shop/target/jacoco.exec').length() > 0
 
 // the counts of the first build are gone, and the test that did not run keeps its entry

@@ -190,7 +190,10 @@ final class PostagePluginIT {
         gradle.write("till/src/extra/java/Unused.java", "class Unused {}");
         assertThat(gradle.passes("postageSaveTestBaseline", "-Ppostage.strict"))
                 .contains("Nothing to do: no tests ran in [:shop:test]");
-        assertThat(folder.resolve("till/baselines/main.tests")).content().contains("TillTest.adds", "jacoco", "Unused");
+        assertThat(folder.resolve("till/baselines/main.tests"))
+                .content()
+                .contains("TillTest.adds", "Unused")
+                .doesNotContain("jacoco");
         assertThat(folder.resolve("till/test.exec")).isNotEmptyFile();
         assertThat(gradle.passes("clean", ":till:check", "-Ppostage.countTests"))
                 .contains(":till:test FROM-CACHE", ":till:postageCheckTests", "(exit code 0)");
