@@ -35,6 +35,7 @@ import dev.postage.agent.collect.process.AllocatedBytes;
 import dev.postage.agent.collect.process.Fingerprint;
 import dev.postage.agent.collect.process.VmLayout;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
+import dev.postage.agent.collect.snapshot.TaskWait;
 import dev.postage.agent.determinism.ConstantPatcher;
 import dev.postage.agent.determinism.ContentionClasses;
 import dev.postage.agent.heap.LiveMemoryRecorder;
@@ -284,6 +285,11 @@ final class AgentInstaller {
             options.metrics().get(i).start();
         }
         PostageThreads.warmUp();
+        // initialising these at a mark would use up the program's hash codes
+        Class.forName(TaskWait.class.getName());
+        if (PostageInside.watchesOthers) {
+            Class.forName(Thread.State.class.getName());
+        }
         Thread[] threads = threads();
         if (options.pinned()) {
             FreshSeeds.applyIfAsked();

@@ -27,7 +27,7 @@ public final class BootClasses {
         lazy("PostageSlice"),
         lazy("PostageRequest"),
         early("PostageTest"),
-        lazy("PostageOwned"),
+        early("PostageOwned"),
         lazy("PostageOwners"),
         lazy("PostageRequestHooks"),
         early("PostageRequests"),
@@ -47,7 +47,7 @@ public final class BootClasses {
         lazy("PostageThreadTable"),
         lazy("PostageEndedThreads"),
         lazy("PostageThreads"),
-        lazy("PostageInside"),
+        early("PostageInside"),
         lazy("PostageVirtualThreads"),
         lazy("PostageOwnExecutor"),
         lazy("PostageOwnExecutors"),
@@ -55,7 +55,7 @@ public final class BootClasses {
         lazy("PostageTimeout"),
         lazy("PostageTimeouts"),
         lazy("PostageEpollWaits"),
-        lazy("PostageTasks"),
+        early("PostageTasks"),
         lazy("PostageSuspendCall"),
         lazy("PostageCoroutineSlice"),
         lazy("PostageContinuation"),
@@ -109,7 +109,7 @@ public final class BootClasses {
         early("PostageJdkHooks"),
         early("PostageAttachedAgents"),
         early("PostageProbes"),
-        lazy("PostageMainLocals"),
+        early("PostageMainLocals"),
         lazy("PostageLoaders")
     };
 

@@ -157,7 +157,9 @@ public final class Baselines {
         List<String> found = new ArrayList<>();
         for (String name : names()) {
             BaselineFile file = read(name);
-            if (scenarios.stream().anyMatch(file.scenarios()::containsKey)
+            if (scenarios.stream()
+                            .anyMatch(
+                                    scenario -> file.scenario(scenario).entry().isPresent())
                     || file.serviceRows().stream().anyMatch(row -> scenarios.contains(row.service()))) {
                 found.add(name);
             }

@@ -79,7 +79,7 @@ final class ComparabilityCheck {
             return true;
         }
         if (!EarlierAgent.saved(then, now)
-                || !isSameProgram(then, now)
+                || !new PlatformChange(then, now).hasSameProgram()
                 || PlatformChange.between(then, now).isPresent()) {
             return false;
         }
@@ -96,12 +96,7 @@ final class ComparabilityCheck {
         if (before.fingerprint().entries().containsKey(Observations.TEST_INPUTS)) {
             return before.movedTo(Recorded.of(cost), Measure.steady(Metric.INSTRUCTIONS)) != 0;
         }
-        return !isSameProgram(before.fingerprint(), cost.runs().fingerprint());
-    }
-
-    private static boolean isSameProgram(Fingerprint then, Fingerprint now) {
-        String digest = then.entries().get(PlatformChange.PROGRAM_DIGEST);
-        return digest != null && digest.equals(now.entries().get(PlatformChange.PROGRAM_DIGEST));
+        return !new PlatformChange(before.fingerprint(), cost.runs().fingerprint()).hasSameProgram();
     }
 
     private static Verdict.Obstacle otherAgent(Fingerprint then, Fingerprint now) {

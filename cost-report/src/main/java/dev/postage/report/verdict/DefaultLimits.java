@@ -47,6 +47,7 @@ final class DefaultLimits {
                 limits.add(limit);
             }
         }
+        limits.addAll(LockLimits.withoutSharedLocks(baseline, now));
         return Limit.of(limits);
     }
 

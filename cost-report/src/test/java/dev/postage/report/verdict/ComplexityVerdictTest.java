@@ -91,7 +91,7 @@ final class ComplexityVerdictTest {
     @Test
     void metricsThatFollowTimingMayChangeTheirClass() throws Exception {
         assertThat(broken(compared(
-                        hash().and("waits", n -> 80),
+                        hash().and("waits", n -> 80).and("locks", n -> 6400),
                         hash().and("waits", n -> n).and("locks", n -> n * n))))
                 .isEmpty();
     }

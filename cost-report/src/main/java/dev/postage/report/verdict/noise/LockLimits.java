@@ -1,10 +1,14 @@
 package dev.postage.report.verdict.noise;
 
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
+import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.runs.ServiceRow;
+import java.util.List;
 import java.util.Map;
 
 /** Decides when growth in the metrics on shared locks is no sign of more contention. */
@@ -25,6 +29,30 @@ public final class LockLimits {
             case LOCKS_INSTRUCTIONS -> !grewUnderRareLocks(before, now);
             default -> true;
         };
+    }
+
+    /**
+     * Without a delivery point, shared locks cannot be told from others. All locks then get their limit, if they have grown by
+     * more than timing explains.
+     */
+    public static List<DefaultLimit> withoutSharedLocks(Recorded before, Recorded now) {
+        MetricId locks = MetricId.parse(TAKEN).orElseThrow();
+        List<MetricId> counted = now.figures().metricsSharedWith(before.figures());
+        if (!counted.contains(locks)
+                || counted.stream().anyMatch(metric -> metric.type() == MetricType.LOCKS_SHARED)
+                || ServiceRow.of(now.fingerprint()).isPresent()) {
+            return List.of();
+        }
+        long growth =
+                now.spread().lowest().extra(TAKEN) - before.spread().highest().extra(TAKEN);
+        long spreads = before.spread().width(locks) + now.spread().width(locks);
+        if (growth <= NoiseThresholds.CERTAIN_CHANGE_FACTOR * spreads) {
+            return List.of();
+        }
+        DefaultLimit shared = DefaultLimit.current(
+                        List.of(MetricId.parse(SHARED).orElseThrow()))
+                .get(0);
+        return List.of(new DefaultLimit(locks, shared.percent(), shared.floor()));
     }
 
     /** Striping spreads the same acquisitions and the same work over more locks. */
