@@ -23,7 +23,7 @@ public abstract class PostageHooks {
      */
     protected abstract void mark(int kind, long delivery);
 
-    /** The last planned call of the {@code inside} methods has ended, in a run without a delivery point. */
+    /** A call of the {@code inside} methods has ended that may be the last, in a run without a delivery point. */
     protected abstract void lastCallEnded();
 
     /**

@@ -12,18 +12,24 @@ public final class PostageInside {
     /** Whether Postage has started the JVM, so that it watches the other threads and may wait for their tasks. */
     public static boolean watchesOthers;
 
-    /** The outermost call after which live memory is measured; 0 for none. */
-    private static long lastCall;
+    /** A message may take up to this many calls. Each measurement of live memory is a full collection. */
+    private static final int MOST_CALLS = 8;
+
+    /** Further calls, as for a warm-up, may number one for this many messages. */
+    private static final int EXTRA_CALLS_DIVISOR = 10;
+
+    /** Live memory is measured whenever the outermost calls reach a multiple of this; 0 for never. */
+    private static long messages;
 
     private static long calls;
 
     private PostageInside() {}
 
     /** To be called before counting begins. */
-    public static void enable(boolean watching, long plannedCalls) {
+    public static void enable(boolean watching, long plannedMessages) {
         on = true;
         watchesOthers = watching;
-        lastCall = plannedCalls;
+        messages = plannedMessages;
         PostageTasks.enable();
     }
 
@@ -49,14 +55,15 @@ public final class PostageInside {
         // 0 for a thread that was inside already when counting began
         if (state.insideDepth > 0) {
             setDepth(state, state.insideDepth - 1);
-            if (state.insideDepth == 0 && lastCall > 0 && countCall() == lastCall) {
+            if (state.insideDepth == 0 && messages > 0 && mayBeLastCall()) {
                 measureMemory();
             }
         }
     }
 
-    private static synchronized long countCall() {
-        return ++calls;
+    private static synchronized boolean mayBeLastCall() {
+        calls++;
+        return calls % messages == 0 && calls <= MOST_CALLS * messages;
     }
 
     private static void measureMemory() {
@@ -68,9 +75,12 @@ public final class PostageInside {
         }
     }
 
-    /** Whether there were exactly the planned calls, so that live memory was measured after the last. */
+    /** Whether live memory was measured after the last call, or a few calls before it. */
     public static synchronized boolean endedAsPlanned() {
-        return lastCall > 0 && calls == lastCall;
+        return messages > 0
+                && calls >= messages
+                && calls / messages <= MOST_CALLS
+                && calls % messages <= messages / EXTRA_CALLS_DIVISOR;
     }
 
     /** Starts or stops counting on the current thread, whose counters these are, if the depth leaves or reaches 0. */

@@ -62,11 +62,26 @@ public final class NameMask {
     }
 
     String apply(String name) {
-        String masked = name;
+        String masked = withoutUrlPassword(name);
         for (int i = 0; i < secrets.size(); i++) {
             masked = masked.replace(secrets.get(i), HarmlessValues.HIDDEN);
         }
         return masked;
+    }
+
+    /** Clients often name their threads after the address that they connect to. */
+    private static String withoutUrlPassword(String name) {
+        int user = name.indexOf("://") + "://".length();
+        int colon = name.indexOf(':', user);
+        int at = name.indexOf('@', user);
+        if (!name.contains("://") || colon < 0 || at < colon) {
+            return name;
+        }
+        String credentials = name.substring(user, at);
+        if (credentials.contains("/") || credentials.contains(" ")) {
+            return name;
+        }
+        return name.substring(0, colon + 1).concat(HarmlessValues.HIDDEN).concat(name.substring(at));
     }
 
     /** The runs of at least 12 letters and digits that look random: read as camel case, they have very short words. */

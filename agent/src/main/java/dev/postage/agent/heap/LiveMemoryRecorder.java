@@ -89,13 +89,19 @@ public final class LiveMemoryRecorder {
     /** The JVM exits, and the counters have been copied for the last time. These copies are not the program's memory. */
     public synchronized void atExit(List<?> copies) {
         if (PostageInside.on && lastDelivery == 0 && !PostageInside.endedAsPlanned()) {
-            // a message took several calls, so any earlier measurement came too soon
+            // any earlier measurement came too soon
             forget();
             dumped = 0;
         }
         if (lastDelivery == 0) {
             measure(copies);
         }
+    }
+
+    /** A call of an {@code inside} method has ended, and may have been the last. Replaces any earlier measurement and its dump. */
+    public synchronized void afterCall() {
+        dumped = 0;
+        now();
     }
 
     /** Measures a running program, in place of any earlier measurement and of the one at exit. */

@@ -107,7 +107,7 @@ public final class AgentHooks extends PostageHooks {
     @Override
     protected void lastCallEnded() {
         points.awaitIdle(true);
-        memory.now();
+        memory.afterCall();
     }
 
     @Override

@@ -31,6 +31,17 @@ final class NameMaskTest {
         assertThat(maskOf(name, value).apply("uses " + value)).isEqualTo("uses " + value);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "amqp://ann:made-up@broker:5672, amqp://ann:***@broker:5672",
+        "amqp://ann@broker:5672,         amqp://ann@broker:5672",
+        "http://shop:80/users/@ann,      http://shop:80/users/@ann",
+        "ann:reader@broker,              ann:reader@broker"
+    })
+    void hidesThePasswordOfAnyUrl(String name, String masked) {
+        assertThat(new NameMask().apply(name)).isEqualTo(masked);
+    }
+
     private static NameMask maskOf(String name, String value) {
         NameMask mask = new NameMask();
         mask.add(name, value);

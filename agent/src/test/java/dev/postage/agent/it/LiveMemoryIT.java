@@ -78,7 +78,7 @@ class LiveMemoryIT {
 
     /** Ten messages are planned, which take one call each, several, or a part of one. */
     @ParameterizedTest
-    @CsvSource({"10, true", "30, false", "5, false"})
+    @CsvSource({"10, true", "30, true", "35, false", "90, false", "5, false"})
     void includesWhatAnInsideMethodRetainsWhileItsObjectIsAlive(long calls, boolean closes) throws IOException {
         TestJdk jdk = TestJdk.tested();
         String program = LeakingInReceiver.class.getName();

@@ -98,6 +98,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                         Libraries.VERSIONS,
                         Operations.SPIN_CHECKED,
                         Observations.DATE,
+                        Observations.JDK_CLASSES,
                         Observations.SOCKET_OPTIONS,
                         Observations.TEST_INPUTS,
                         Observations.TEST_SHARED));

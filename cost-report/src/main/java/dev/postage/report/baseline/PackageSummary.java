@@ -48,6 +48,7 @@ final class PackageSummary {
             PlatformChange.PROGRAM_DIGEST,
             PlatformChange.ARGUMENTS_DIGEST,
             Observations.DATE,
+            Observations.JDK_CLASSES,
             Observations.SOCKET_OPTIONS,
             Observations.AWAITED_ANSWERS,
             Observations.TEST_INPUTS,

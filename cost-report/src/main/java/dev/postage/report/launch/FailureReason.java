@@ -23,7 +23,7 @@ public final class FailureReason {
 
     /** The line of a stack trace that names an exception. Its group is the class. */
     private static final Pattern EXCEPTION = Pattern.compile(
-            "^(?:Exception in thread \".*?\" |Caused by: )?((?:\\w+\\.)*[\\w$]+(?:Exception|Error))(?::|$)");
+            "^(?:Exception in thread \".*?\" |Caused by: |(?=\\w+\\.))((?:\\w+\\.)*[\\w$]+(?:Exception|Error))(?::|$)");
 
     private static final String SEE_OUTPUT = "see its output in the log";
 

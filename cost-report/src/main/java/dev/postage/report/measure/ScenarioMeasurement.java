@@ -1,7 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
-import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
@@ -12,10 +12,12 @@ import dev.postage.report.launch.LaunchFailures;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.classpath.ClassFiles;
+import dev.postage.report.launch.classpath.JdkClassDigest;
 import dev.postage.report.launch.classpath.UncountedCalls;
 import dev.postage.report.measure.runner.RunObservations;
 import dev.postage.report.measure.runner.ScenarioRunner;
 import dev.postage.report.runs.FailureKind;
+import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
@@ -24,6 +26,7 @@ import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.ScenarioResult;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,16 +116,29 @@ record ScenarioMeasurement(
             throws LaunchException, InterruptedException {
         ScenarioPlan plan = planned.plan();
         ScenarioPlan random = plan.running(plan.program().withOptions(List.of(RunObservations.FRESH_SEEDS)));
-        Optional<MetricType> metric = new StoredState(made)
+        Optional<MetricId> metric = new StoredState(made)
                 .find(
+                        runner.hasReachedOut(plan),
                         new NotifyingRunner(runner, plan, listener)::trial,
                         new NotifyingRunner(runner, random, listener)::trial);
-        if (metric.isEmpty()) {
-            return measurements;
+        return metric.isEmpty()
+                ? measurements
+                : observing(measurements, Observations.STORED, metric.get().label());
+    }
+
+    private String jdkClasses(Cost cost) throws LaunchException {
+        List<String> classes =
+                cost.methods().keySet().stream().map(MethodKey::className).toList();
+        try {
+            return JdkClassDigest.of(runner.javaHome(), classes);
+        } catch (IOException e) {
+            throw new LaunchException(
+                    "cannot read the classes of the JDK in " + runner.javaHome() + ": " + e.getMessage());
         }
-        return measurements.stream()
-                .map(runs -> runs.observing(Observations.STORED, metric.get().key()))
-                .toList();
+    }
+
+    private static List<RunSet> observing(List<RunSet> measurements, String name, String value) {
+        return measurements.stream().map(runs -> runs.observing(name, value)).toList();
     }
 
     private Strategies strategies() throws LaunchException, InterruptedException {
@@ -136,10 +152,15 @@ record ScenarioMeasurement(
                 : SizeCosts.NONE;
     }
 
-    private Judged judgedWithRetainedMemory(List<RunSet> measurements, SizeCosts sizes)
+    private Judged judgedWithRetainedMemory(List<RunSet> counted, SizeCosts sizes)
             throws LaunchException, RunException, InterruptedException {
-        Judged judged = judged(measurements, sizes);
         RunSeries series = request.series();
+        List<RunSet> measurements = counted;
+        Judged judged = judged(measurements, sizes);
+        if (series.confirmed() || judged.build().isPresent()) {
+            measurements = observing(counted, Observations.JDK_CLASSES, jdkClasses(judged.cost()));
+            judged = judged(measurements, sizes);
+        }
         return (series.retained()
                         ? MissingLiveMemory.canAdd(judged)
                         : MissingLiveMemory.isNeeded(judged, series.confirmed()))

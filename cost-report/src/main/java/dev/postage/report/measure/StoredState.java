@@ -1,5 +1,7 @@
 package dev.postage.report.measure;
 
+import dev.postage.report.cost.Metric;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.Observations;
@@ -7,6 +9,7 @@ import dev.postage.report.runs.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds out whether a run finds what an earlier one has stored, as when a program skips the IDs that it knows. Its runs
@@ -14,17 +17,22 @@ import java.util.Optional;
  */
 final class StoredState {
     /** How a program stores and finds things. */
-    private static final List<MetricType> METRICS = List.of(
-            MetricType.SQL_STATEMENTS,
-            MetricType.SQL_ROWS,
-            MetricType.HTTP_CALLS,
-            MetricType.FILE_BYTES_WRITTEN,
-            MetricType.FILE_OPERATIONS,
-            MetricType.FILE_BYTES_READ,
-            MetricType.SOCKET_BYTES_WRITTEN);
+    private static final List<MetricId> TRANSFERS = Stream.of(
+                    MetricType.SQL_STATEMENTS,
+                    MetricType.SQL_ROWS,
+                    MetricType.HTTP_CALLS,
+                    MetricType.FILE_BYTES_WRITTEN,
+                    MetricType.FILE_OPERATIONS,
+                    MetricType.FILE_BYTES_READ,
+                    MetricType.SOCKET_BYTES_WRITTEN)
+            .map(type -> MetricId.parse(type.key()).orElseThrow())
+            .toList();
 
     /** A difference is notable from one part in this many of a run's messages, and of their cost. */
     private static final int NOTABLE_DIVISOR = 16;
+
+    /** The same for instructions, which timing also moves. */
+    private static final int NOTABLE_INSTRUCTIONS_DIVISOR = 3;
 
     /** Two runs agree if they are this many times closer to each other than to the first. */
     private static final int AGREEMENT_FACTOR = 32;
@@ -44,23 +52,29 @@ final class StoredState {
     /**
      * The metric that shows it; empty if the runs are independent. Makes further runs only if there is reason to doubt.
      *
+     * @param reachedOut whether the program wrote a file or reached another process
      * @param again makes one more run
      * @param withFreshSeeds makes one that draws other random numbers than any run before
      * @throws LaunchException if such a run fails
      */
-    Optional<MetricType> find(RunCheck.Trial again, RunCheck.Trial withFreshSeeds)
+    Optional<MetricId> find(boolean reachedOut, RunCheck.Trial again, RunCheck.Trial withFreshSeeds)
             throws LaunchException, InterruptedException {
-        for (MetricType metric : METRICS) {
-            if ((!repeats.isEmpty() || isOutOfLine(metric)) && staysChanged(metric, repeats, again)) {
-                return Optional.of(metric);
+        if (reachedOut) {
+            // a stored offset shows only in the work that is skipped
+            for (MetricId metric : Stream.concat(TRANSFERS.stream(), Stream.of(Metric.INSTRUCTIONS))
+                    .toList()) {
+                if ((!repeats.isEmpty() || isOutOfLine(metric)) && staysChanged(metric, repeats, again)) {
+                    return Optional.of(metric);
+                }
             }
         }
         // an earlier command may have stored all the IDs that the fixed seeds give, and then today's runs agree
-        boolean mayStore = METRICS.stream().anyMatch(metric -> isNotable(metric, ofMessages(first, metric)));
+        boolean mayStore = TRANSFERS.stream().anyMatch(metric -> isNotable(metric, ofMessages(first, metric)));
         if (mayStore && first.fingerprint().entries().containsKey(Observations.RANDOM)) {
             List<Run> fresh = new ArrayList<>();
-            for (MetricType metric : METRICS) {
-                if (staysChanged(metric, fresh, withFreshSeeds)) {
+            for (MetricId metric : TRANSFERS) {
+                if (staysChanged(metric, fresh, withFreshSeeds)
+                        && addsToEachMessage(metric, fresh.get(0), again, withFreshSeeds)) {
                     return Optional.of(metric);
                 }
             }
@@ -69,7 +83,7 @@ final class StoredState {
     }
 
     /** Whether the messages of the largest run cost something else than those of the run before. */
-    private boolean isOutOfLine(MetricType metric) {
+    private boolean isOutOfLine(MetricId metric) {
         if (smaller.size() < 2) {
             return false;
         }
@@ -84,31 +98,43 @@ final class StoredState {
      *
      * @param later gets the runs that it lacks
      */
-    private boolean staysChanged(MetricType metric, List<Run> later, RunCheck.Trial trial)
+    private boolean staysChanged(MetricId metric, List<Run> later, RunCheck.Trial trial)
             throws LaunchException, InterruptedException {
         if (later.isEmpty()) {
             later.add(trial.run(first.n()));
         }
-        long change = ofMessages(later.get(0), metric) - ofMessages(first, metric);
+        long change = total(later.get(0), metric) - total(first, metric);
         if (!isNotable(metric, change)) {
             return false;
         }
         if (later.size() == 1) {
             later.add(trial.run(first.n()));
         }
-        long next = ofMessages(later.get(1), metric) - ofMessages(later.get(0), metric);
-        boolean readsMore =
-                (metric == MetricType.SQL_ROWS || metric == MetricType.FILE_BYTES_READ) && change > 0 && next > 0;
-        return readsMore || AGREEMENT_FACTOR * Math.abs(next) <= Math.abs(change);
+        long next = total(later.get(1), metric) - total(later.get(0), metric);
+        boolean reads = metric.type() == MetricType.SQL_ROWS || metric.type() == MetricType.FILE_BYTES_READ;
+        return (reads && change > 0 && next > 0) || AGREEMENT_FACTOR * Math.abs(next) <= Math.abs(change);
     }
 
-    private boolean isNotable(MetricType metric, long difference) {
-        return Math.abs(difference) > Math.max(first.n(), ofMessages(first, metric)) / NOTABLE_DIVISOR + 1;
+    /** Fresh seeds also change the start of a run, because the JDK reads files to get them. */
+    private boolean addsToEachMessage(MetricId metric, Run fresh, RunCheck.Trial again, RunCheck.Trial withFreshSeeds)
+            throws LaunchException, InterruptedException {
+        Run cold = smaller.isEmpty() ? again.run(1) : smaller.get(0);
+        long atStart = total(withFreshSeeds.run(cold.n()), metric) - total(cold, metric);
+        long added = total(fresh, metric) - total(first, metric) - atStart;
+        return added > 0 && isNotable(metric, added);
+    }
+
+    private boolean isNotable(MetricId metric, long difference) {
+        int divisor = metric == Metric.INSTRUCTIONS ? NOTABLE_INSTRUCTIONS_DIVISOR : NOTABLE_DIVISOR;
+        return Math.abs(difference) > Math.max(first.n(), ofMessages(first, metric)) / divisor + 1;
     }
 
     /** What a run has counted beyond its start. */
-    private long ofMessages(Run run, MetricType metric) {
-        long start = smaller.isEmpty() ? 0 : smaller.get(0).measured().total().extra(metric.key());
-        return run.measured().total().extra(metric.key()) - start;
+    private long ofMessages(Run run, MetricId metric) {
+        return total(run, metric) - (smaller.isEmpty() ? 0 : total(smaller.get(0), metric));
+    }
+
+    private static long total(Run run, MetricId metric) {
+        return metric.of(run.measured().total());
     }
 }

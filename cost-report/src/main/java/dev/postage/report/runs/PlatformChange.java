@@ -73,6 +73,11 @@ public record PlatformChange(Fingerprint before, Fingerprint now) {
                 && (!before.entries().containsKey(ARGUMENTS_DIGEST) || hasSame(ARGUMENTS_DIGEST));
     }
 
+    /** Whether the messages ran the same classes of the JDK on both, byte for byte. */
+    public boolean hasSameJdkClasses() {
+        return before.entries().containsKey(Observations.JDK_CLASSES) && hasSame(Observations.JDK_CLASSES);
+    }
+
     /**
      * Whether the operating system is probably another. All versions of Windows count as one. A baseline that names none
      * is taken to come from Linux, unless its processor differs, as that of any Mac does.

@@ -13,6 +13,7 @@ import dev.postage.report.cost.Owners;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Operations;
 import java.util.List;
 import java.util.Map;
@@ -68,10 +69,12 @@ final class ChanceGrowth {
                 .sum();
     }
 
-    /** Like {@link #waived}, if the baseline has recorded work on other threads. Earlier releases recorded none, so their verdicts stand. */
+    /** Like {@link #waived}, if tasks are followed to other threads, or the baseline has recorded work there. Earlier releases recorded none, so their verdicts stand. */
     static Judged waivedIfRacing(Judged judged) {
+        boolean followsTasks = judged.cost().runs().fingerprint().entries().containsKey(Observations.FOLLOWED_TASKS);
         boolean races = judged.comparable()
-                .filter(before -> BackgroundCost.METRIC.of(before.figures().steady()) > 0)
+                .filter(before -> followsTasks
+                        || BackgroundCost.METRIC.of(before.figures().steady()) > 0)
                 .isPresent();
         boolean obscured = judged.build().isPresent()
                 && judged.checks().stream()

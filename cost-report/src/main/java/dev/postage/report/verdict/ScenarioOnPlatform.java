@@ -126,8 +126,9 @@ public final class ScenarioOnPlatform {
         return explained(rule(false), jdkChange).minus(explained).positivePart();
     }
 
+    /** If the JDK's classes are the same, then something else has changed, such as a file that the program reads. */
     private boolean mayBeEdited() {
-        return !platform.hasSameProgram();
+        return !platform.hasSameProgram() || (platform.hasSameJdkClasses() && !platform.mayBeOtherSystem());
     }
 
     private Counts explained(PlatformRule rule, Counts jdkChange) {

@@ -3,7 +3,7 @@ package dev.postage.report.measure;
 import static dev.postage.report.sample.Samples.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
@@ -30,7 +30,10 @@ final class StoredStateTest {
             chance                      | sql.statements     | 4 4 4 6     | 3     |       | false
             a cost that grows every time| sql.rows           | 1 10 20     | 20    |       | false
             each run reads what is there| sql.rows           | 1 10 30     | 50 70 |       | true
-            random IDs are all stored   | sql.statements     | 1 1 1       |       | 2 2   | true
+            random IDs are all stored   | sql.statements     | 1 1 1       |       | 2 2 2 | true
+            fresh seeds only save work  | file.operations    | 2 2 2       |       | 1 1 1 | false
+            a stored offset             | instructions       | 900 900 450 | 9 9   |       | true
+            a slow first JVM            | instructions       | 99 99 99 80 |       |       | false
             random numbers do no harm   | sql.statements     | 1 1 1       |       | 1     | false
             random amounts              | file.bytes.written | 80 80 80    |       | 90 70 | false
             """)
@@ -45,12 +48,13 @@ final class StoredStateTest {
         Deque<Long> repeats = amounts(again);
         Deque<Long> fresh = amounts(freshSeeds);
 
-        Optional<MetricType> shown = new StoredState(runs)
+        Optional<MetricId> shown = new StoredState(runs)
                 .find(
+                        true,
                         size -> run(metric, repeats.remove(), size, false),
                         size -> run(metric, fresh.remove(), size, false));
 
-        assertThat(shown.map(MetricType::key)).as(story).isEqualTo(found ? Optional.of(metric) : Optional.empty());
+        assertThat(shown.map(MetricId::label)).as(story).isEqualTo(found ? Optional.of(metric) : Optional.empty());
         assertThat(repeats).isEmpty();
         assertThat(fresh).isEmpty();
     }
@@ -64,7 +68,9 @@ final class StoredStateTest {
     }
 
     private static Run run(String metric, long amount, long size, boolean random) {
-        SampleProgram program = consumer(100, 1, 16).metric(metric, amount);
+        SampleProgram program = metric.equals("instructions")
+                ? consumer(1_000 * amount, 1, 16)
+                : consumer(100, 1, 16).metric(metric, amount);
         if (random) {
             program.fingerprint(Observations.RANDOM, "shop.Ids");
         }

@@ -14,6 +14,7 @@ import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
@@ -74,6 +75,18 @@ final class ScenarioOnPlatformTest {
     void excusesNothingIfTheArgumentsHaveChanged(String arguments, int exitCode) throws Exception {
         SampleProgram before = on("Linux", "17.0.15+6").fingerprint(PlatformChange.ARGUMENTS_DIGEST, "200");
         SampleProgram now = moved("Linux").fingerprint(PlatformChange.ARGUMENTS_DIGEST, arguments);
+
+        Judged judged = Judging.judge(List.of(), cost(before, PATHS, "a 1 1000"))
+                .judge(cost(now, PATHS, "a 1 1200"), List.of());
+
+        assertThat(ExitCode.of(List.of(judged), false).code()).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, 0", "same, 4"})
+    void excusesNothingIfTheJdksClassesAreTheSame(String classes, int exitCode) throws Exception {
+        SampleProgram before = on("Linux", "17.0.15+6").fingerprint(Observations.JDK_CLASSES, "same");
+        SampleProgram now = moved("Linux").fingerprint(Observations.JDK_CLASSES, classes);
 
         Judged judged = Judging.judge(List.of(), cost(before, PATHS, "a 1 1000"))
                 .judge(cost(now, PATHS, "a 1 1200"), List.of());

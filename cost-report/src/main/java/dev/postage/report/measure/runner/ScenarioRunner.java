@@ -28,8 +28,10 @@ import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Runs a scenario in a fresh JVM with the agent, and reads the counts. Each thread needs its own runner. */
@@ -41,6 +43,7 @@ public final class ScenarioRunner {
     private final WaitingJvms waiting;
     private boolean startsAhead;
     private boolean isolated;
+    private final Set<ScenarioPlan> reachingOut = new HashSet<>();
     private List<Expected> expected = List.of();
 
     /** The scenario whose classes were last restored from the cache. All of its runs must start with the same ones. */
@@ -105,6 +108,16 @@ public final class ScenarioRunner {
     /** Sets whether a run fails, without any effect, when its program is about to write a file or use a port. */
     public void isolate(boolean on) {
         isolated = on;
+    }
+
+    /** Whether one of its runs of the scenario has written a file or reached another process. */
+    public boolean hasReachedOut(ScenarioPlan plan) {
+        return reachingOut.contains(plan);
+    }
+
+    /** The folder of the JDK that runs the programs. */
+    public Path javaHome() {
+        return shared.jvm().java().home();
     }
 
     /** Allows JVMs to start while the previous run is still going. To be called before the first run. */
@@ -282,6 +295,9 @@ public final class ScenarioRunner {
             ContactLog log = ContactLog.read(own.contacts());
             log.deleteTemporaryFiles(order.program().directory());
             boolean needsRealDate = !order.realDate() && shared.dates().mustRepeat(plan, order.program(), log);
+            if (log.reachedOut()) {
+                reachingOut.add(plan);
+            }
             if (isolated && log.reachedOut()) {
                 throw new LaunchException(plan.name() + " may share a file or port with other scenarios");
             }

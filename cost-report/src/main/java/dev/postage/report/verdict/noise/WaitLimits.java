@@ -5,16 +5,20 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.NoiseThresholds;
+import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadTotals;
 import java.math.BigDecimal;
+import java.util.Map;
 
 /** The default limits on waits leave room for timers and idle polls. Waits that repeat in every JVM need none. */
 public final class WaitLimits {
     private static final int REPEATABLE_PERCENT = 5;
 
-    /** A thread that does less than one part in this many of the work may only be a timer. */
-    private static final int IDLE_DIVISOR = 10;
+    /** A thread that runs fewer instructions than this for each message may only be a timer. */
+    private static final int IDLE_INSTRUCTIONS = 50;
 
     private WaitLimits() {}
 
@@ -37,11 +41,19 @@ public final class WaitLimits {
 
     /** A timer ticks equally often in all JVMs on one machine, but more often on a slower one. */
     private static long ofIdleThreads(MetricId metric, Cost cost) {
-        long busy = cost.figures().steady().instructions() / IDLE_DIVISOR;
+        RunSet runs = cost.runs();
+        if (runs.fingerprint().entries().containsKey(Fingerprint.INSIDE) || runs.oneJvm()) {
+            // all that is counted then belongs to a message
+            return 0;
+        }
+        long busy = Math.min(
+                IDLE_INSTRUCTIONS * runs.messages(), cost.figures().steady().instructions() / 2);
         long waits = 0;
-        for (ThreadTotals thread : cost.runs().upper().threads().values()) {
-            if (thread.included() && thread.counts().instructions() < busy) {
-                waits += metric.of(thread.counts());
+        for (Map.Entry<String, ThreadTotals> thread : runs.upper().threads().entrySet()) {
+            ThreadTotals earlier = runs.lower().threads().get(thread.getKey());
+            Counts steady = thread.getValue().counts().minus(earlier == null ? Counts.ZERO : earlier.counts());
+            if (thread.getValue().included() && steady.instructions() < busy) {
+                waits += Math.max(0, metric.of(steady));
             }
         }
         return waits;
