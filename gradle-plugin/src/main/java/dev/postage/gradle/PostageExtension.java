@@ -12,7 +12,10 @@ public interface PostageExtension {
     /** The file with the scenarios. Default: {@code postage.yaml}, if it exists. */
     RegularFileProperty getConfig();
 
-    /** The name of the baseline, a file in the folder {@code baselines} next to the scenarios. Default: {@code main}, or the only one there is. */
+    /**
+     * The name of the baseline, a file in the folder {@code baselines} next to the scenarios. Default: {@code main}, or
+     * the only one there is.
+     */
     Property<String> getBaseline();
 
     /** Extra arguments for the command, such as {@code --limit} and {@code *:objects<=12}. */

@@ -17,7 +17,10 @@ abstract class ScenarioMojo extends PostageMojo {
     @Parameter(property = "postage.config")
     private File config;
 
-    /** The name of the baseline, a file in the folder {@code baselines} next to the scenarios. Default: {@code main}, or the only one there is. */
+    /**
+     * The name of the baseline, a file in the folder {@code baselines} next to the scenarios. Default: {@code main}, or
+     * the only one there is.
+     */
     @Parameter(property = "postage.baseline")
     private String baseline;
 

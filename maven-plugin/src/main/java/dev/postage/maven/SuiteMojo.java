@@ -13,7 +13,10 @@ import org.apache.maven.toolchain.ToolchainManager;
 
 /** A goal that reads the counts of a module's tests, which ran after {@link PrepareAgentMojo} in this build or the last one. */
 abstract class SuiteMojo extends PostageMojo {
-    /** The name of the baseline, which is the module's file {@code baselines/NAME.tests}. Default: {@code main}, or the only one there is. */
+    /**
+     * The name of the baseline, which is the module's file {@code baselines/NAME.tests}. Default: {@code main}, or the
+     * only one there is.
+     */
     @Parameter(property = "postage.baseline")
     private String baseline;
 

@@ -98,7 +98,10 @@ public final class LiveMemoryRecorder {
         }
     }
 
-    /** A call of an {@code inside} method has ended, and may have been the last. Replaces any earlier measurement and its dump. */
+    /**
+     * A call of an {@code inside} method has ended, and may have been the last. Replaces any earlier measurement and
+     * its dump.
+     */
     public synchronized void afterCall() {
         dumped = 0;
         now();

@@ -35,7 +35,8 @@ import java.util.regex.Pattern;
  * @param treeOfBackground whether the work outside requests has call paths too
  * @param realDate whether the program gets the real date from the start, even with the virtual clock
  * @param contacts where the program's contacts with the outside world are logged; empty if nobody will read them
- * @param isolated whether the JVM halts before it touches anything that another JVM may share; requires {@code contacts}
+ * @param isolated whether the JVM halts before it touches anything that another JVM may share; requires {@code
+ *     contacts}
  * @param metrics what is counted in addition to instructions, objects and bytes
  * @param workUnderLocks whether to count {@code locks.instructions}
  * @param retained whether to measure the live memory after the last planned delivery, or at exit if none is planned

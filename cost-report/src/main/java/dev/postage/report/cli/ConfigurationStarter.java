@@ -35,7 +35,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Measures a program, prints the result, and writes a first baseline and a configuration whose limits the program meets. */
+/**
+ * Measures a program, prints the result, and writes a first baseline and a configuration whose limits the program
+ * meets.
+ */
 public final class ConfigurationStarter {
     private static final String FILE = "postage.yaml";
 

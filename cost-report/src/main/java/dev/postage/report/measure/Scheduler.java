@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Decides which scenarios of a request run in parallel. Unless they are known to be independent, a program is
- * stopped before it writes a file or uses a port, and its result is accepted only if it is exact. The other scenarios are
- * then measured one at a time.
+ * stopped before it writes a file or uses a port, and its result is accepted only if it is exact. The other scenarios
+ * are then measured one at a time.
  */
 final class Scheduler {
     private final Request request;

@@ -146,7 +146,10 @@ public final class NoiseThresholds {
     /** How much it may add to any metric of a message, such as the objects of one that allocated none. */
     public static final int PLATFORM_FLOOR = 2;
 
-    /** How much another operating system may add to edited code that calls it. Observed: building a path differs by 121 % between Linux and Windows. */
+    /**
+     * How much another operating system may add to edited code that calls it. Observed: building a path differs by 121
+     * % between Linux and Windows.
+     */
     public static final int OTHER_SYSTEM_PERCENT = 300;
 
     /** The proportions of work that allocates freely. */

@@ -36,7 +36,10 @@ public final class Observations {
      */
     public static final String RANDOM = Fingerprint.PROGRAM + "random";
 
-    /** A digest of the JDK's classes that the messages ran. Only a new baseline, or a comparison with another platform, has it. */
+    /**
+     * A digest of the JDK's classes that the messages ran. Only a new baseline, or a comparison with another platform,
+     * has it.
+     */
     public static final String JDK_CLASSES = Fingerprint.PROGRAM + "jdkClasses";
 
     /** The label of a metric which shows that the runs found what earlier ones had stored. Absent if none does. */

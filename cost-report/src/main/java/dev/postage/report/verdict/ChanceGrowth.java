@@ -69,7 +69,10 @@ final class ChanceGrowth {
                 .sum();
     }
 
-    /** Like {@link #waived}, if tasks are followed to other threads, or the baseline has recorded work there. Earlier releases recorded none, so their verdicts stand. */
+    /**
+     * Like {@link #waived}, if tasks are followed to other threads, or the baseline has recorded work there. Earlier
+     * releases recorded none, so their verdicts stand.
+     */
     static Judged waivedIfRacing(Judged judged) {
         boolean followsTasks = judged.cost().runs().fingerprint().entries().containsKey(Observations.FOLLOWED_TASKS);
         boolean races = judged.comparable()

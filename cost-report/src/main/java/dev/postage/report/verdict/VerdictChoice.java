@@ -77,7 +77,10 @@ record VerdictChoice(
         return Optional.of(new Verdict.Breach(broken, grown, types, items, obstacles));
     }
 
-    /** A limit on growth stays open if another platform may be the cause, or if the baseline lacks the range of counts that vary. */
+    /**
+     * A limit on growth stays open if another platform may be the cause, or if the baseline lacks the range of counts
+     * that vary.
+     */
     private Optional<Verdict> uncheckedGrowth() {
         if (comparable.isEmpty()) {
             return Optional.empty();

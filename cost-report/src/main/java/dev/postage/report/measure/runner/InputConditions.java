@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Records a program's arguments, environment variables and standard input. Each may hold a secret, and even a digest would let
- * anyone check guesses. So only names, harmless values and the number of lines are recorded.
+ * Records a program's arguments, environment variables and standard input. Each may hold a secret, and even a digest
+ * would let anyone check guesses. So only names, harmless values and the number of lines are recorded.
  */
 final class InputConditions {
     private InputConditions() {}

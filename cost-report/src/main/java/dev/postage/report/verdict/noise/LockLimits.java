@@ -32,8 +32,8 @@ public final class LockLimits {
     }
 
     /**
-     * Without a delivery point, shared locks cannot be told from others. All locks then get their limit, if they have grown by
-     * more than timing explains.
+     * Without a delivery point, shared locks cannot be told from others. All locks then get their limit, if they have
+     * grown by more than timing explains.
      */
     public static List<DefaultLimit> withoutSharedLocks(Recorded before, Recorded now) {
         MetricId locks = MetricId.parse(TAKEN).orElseThrow();

@@ -30,7 +30,10 @@ final class EveryRuleIsNeededTest {
     @TempDir
     private Path folder;
 
-    /** {@link ShardsTest} has the case for merged shards, {@code QueryComparisonTest} those for queries, and {@code ExitPolicyTest} that for benchmarks. */
+    /**
+     * {@link ShardsTest} has the case for merged shards, {@code QueryComparisonTest} those for queries, and {@code
+     * ExitPolicyTest} that for benchmarks.
+     */
     static Stream<Named<Rule<?>>> rules() {
         return SuiteRules.all()
                 .filter(rule -> !List.of(

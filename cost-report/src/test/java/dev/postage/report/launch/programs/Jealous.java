@@ -4,8 +4,9 @@ import java.io.File;
 import java.io.IOException;
 
 /**
- * Needs exclusive use of a file, as a server needs its port, and fails if another instance has it. If the number of messages is
- * its only argument, it holds the file until that has happened once, so that two parallel instances are sure to collide.
+ * Needs exclusive use of a file, as a server needs its port, and fails if another instance has it. If the number of
+ * messages is its only argument, it holds the file until that has happened once, so that two parallel instances are
+ * sure to collide.
  */
 public final class Jealous {
     private Jealous() {}
