@@ -98,6 +98,16 @@ class StaleCountsTest extends ReadCommandFixture {
         assertThat(folder.resolve("baselines/main.tests")).doesNotExist();
     }
 
+    @Test
+    void anOlderVersionOfAClassBelongsToAnotherBuild() throws IOException {
+        compile("target/classes", 1);
+        Files.setLastModifiedTime(folder.resolve("target/classes/Cart.class"), FileTime.fromMillis(0));
+        compile("elsewhere", 2);
+        run("lib-1.jar", "adds");
+
+        assertThat(suite().libraryWarnings()).isEmpty();
+    }
+
     private void compile(String classes, int version) throws IOException {
         String source = "class Cart { int version() { return " + version + "; } }";
         compiled = Files.readAllBytes(Sources.compile(folder.resolve(classes), "", Map.of("Cart", source))

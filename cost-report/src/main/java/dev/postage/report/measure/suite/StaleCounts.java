@@ -31,7 +31,7 @@ final class StaleCounts {
     private final Collection<Path> classFolders;
     private final List<Jvm> jvms = new ArrayList<>();
 
-    /** @param versions the checksums of the code that the class folders do not have, by name */
+    /** @param versions the checksums of its classes, libraries and resources, by name */
     private record Jvm(
             Path file, FileTime written, Set<String> tests, boolean recompiled, Map<String, Set<Long>> versions) {}
 
@@ -44,32 +44,36 @@ final class StaleCounts {
         Set<String> tests = new HashSet<>();
         counts.points().forEach(test -> tests.add(test.className() + "." + test.sourceName()));
         Map<String, Set<Long>> versions = new HashMap<>();
+        FileTime written = Files.getLastModifiedTime(file);
         boolean recompiled = false;
         if (counts.code().isPresent()) {
-            recompiled = addClasses(counts.code().get(), versions);
+            recompiled = addClasses(counts.code().get(), written, versions);
             addLibrariesAndResources(counts.code().get(), versions);
         }
-        jvms.add(new Jvm(file, Files.getLastModifiedTime(file), tests, recompiled, versions));
+        jvms.add(new Jvm(file, written, tests, recompiled, versions));
     }
 
-    /** Returns whether the class folders have one of the classes only in another version. */
-    private boolean addClasses(CodeCounts code, Map<String, Set<Long>> versions) throws IOException {
+    /**
+     * Returns whether the class folders have one of the classes only in another version, which is newer than the
+     * counts.
+     */
+    private boolean addClasses(CodeCounts code, FileTime written, Map<String, Set<Long>> versions) throws IOException {
         for (CodeCounts.ClassFile loaded : code.classFiles()) {
             String path = CompiledClass.nameIn(loaded.bytes()).orElse("").replace('.', '/') + ".class";
-            boolean built = false;
+            // another version that is older belongs to another build
+            boolean rebuilt = false;
             boolean same = false;
             for (Path folder : classFolders) {
                 File today = new File(folder.toFile(), path);
                 if (today.isFile()) {
-                    built = true;
+                    rebuilt |= Files.getLastModifiedTime(today.toPath()).compareTo(written) >= 0;
                     same |= Arrays.equals(loaded.bytes(), Files.readAllBytes(today.toPath()));
                 }
             }
-            if (!built) {
-                addVersion(versions, path, Arrays.hashCode(loaded.bytes()));
-            } else if (!same) {
+            if (rebuilt && !same) {
                 return true;
             }
+            addVersion(versions, path, Arrays.hashCode(loaded.bytes()));
         }
         return false;
     }
