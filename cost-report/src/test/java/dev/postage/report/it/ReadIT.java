@@ -156,7 +156,8 @@ final class ReadIT {
                 .contains("Broken limits", "Shop.dear")
                 .containsPattern("Shop.dear +objects +\\S+ +99\n")
                 .doesNotContainPattern("Shop.cheap +objects");
-        assertThat(read(0, "--limit", "*.dear:blocks<=100").out()).contains("2 pass (no limits: 1) (exit code 0)");
+        assertThat(read(0, "--no-baseline", "--limit", "*.dear:blocks<=100").out())
+                .contains("2 pass (no limits: 1) (exit code 0)");
     }
 
     @Test
