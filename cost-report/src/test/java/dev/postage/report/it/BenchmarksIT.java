@@ -69,10 +69,11 @@ final class BenchmarksIT {
 
         assertThat(out)
                 .contains(
-                        "IllegalStateException: out of stock",
+                        "it reported java.lang.IllegalStateException",
                         "did not finish within 10",
                         "@Group of 2 threads",
-                        "4 fail (error: 3)");
+                        "4 fail (error: 3)")
+                .doesNotContain("out of stock");
         assertThat(project.rows()).containsExactly("shop.Bench#works: 1000 operations, 1.0 objects, 32.0 bytes");
     }
 
@@ -94,7 +95,7 @@ final class BenchmarksIT {
                 .contains("Saved baseline", "shop.Bench#breaks was not saved: see");
 
         project.compile(members.formatted(spin, ""), "");
-        project.run("count --at 1,12,24 --baseline main", "breaks").ends(1);
+        project.run("count --at 1,12,24 --baseline main", "breaks").ends(4);
         CommandLineRun run = project.run(save, "asks|works").ends(1);
 
         assertThat(run.out()).contains("shop.Bench#asks: it spins while it waits for another thread");

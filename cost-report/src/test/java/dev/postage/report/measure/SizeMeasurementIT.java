@@ -116,7 +116,7 @@ final class SizeMeasurementIT {
         ScenarioPlan plan = program(DELIVERY).withSizes(Sizes.of(List.of(1L, 4L, 8L, 16L)));
 
         assertThat(((Failed) measure(plan, LineRun.NEVER).results().get(0)).reason())
-                .contains("deliveries of size 1 failed", "wrong input");
+                .contains("deliveries of size 1 failed", "see its output");
     }
 
     @Test
