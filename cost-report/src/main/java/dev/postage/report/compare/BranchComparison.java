@@ -3,7 +3,7 @@ package dev.postage.report.compare;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.builds.InPlaceBuild;
-import dev.postage.report.compare.builds.OutsideEffects;
+
 import dev.postage.report.compare.builds.Steps;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.BaseChoice;
@@ -57,7 +57,6 @@ public record BranchComparison(
      * @throws ConfigurationException if a {@code postage.yaml} is invalid
      * @throws LimitException if a limit cannot apply
      * @throws LaunchException if there is no base, or a side cannot be built or measured
-     * @throws OutsideEffects.RefusedException if a build in place has a step that must not run twice
      */
     public ReportDocument compare(BaseChoice choice, CommitOptions options, SideMeter meter, String setupHelp)
             throws ConfigurationException, LimitException, LaunchException, IOException, InterruptedException {
@@ -84,7 +83,7 @@ public record BranchComparison(
         try {
             return prepared(choice, options, meter, findings, Optional.of(own)).compare(meter, setupHelp);
         } catch (LaunchException | IOException | RuntimeException e) {
-            if (Thread.currentThread().isInterrupted() || e instanceof OutsideEffects.RefusedException) {
+            if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
             own.finish();

@@ -78,7 +78,7 @@ record TestComparison(
                 ? Optional.empty()
                 : new InPlaceCount(
                                 checkout.inPlace(now, own.get()),
-                                own.get()::accept,
+                                own.get()::finish,
                                 counter(now, checkout),
                                 findings.background()::add)
                         .count(options.shard().isPresent());

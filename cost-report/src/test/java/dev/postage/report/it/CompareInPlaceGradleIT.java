@@ -1,5 +1,6 @@
 package dev.postage.report.it;
 
+import java.util.zip.ZipFile;
 import static dev.postage.report.it.ShopProject.FEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -104,32 +105,36 @@ final class CompareInPlaceGradleIT {
     }
 
     @Test
-    void refusesToPublishThroughADependencyBeforeAnyTaskRuns() throws Exception {
-        AtomicInteger requests = new AtomicInteger();
-        HttpServer repository = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        repository.createContext("/", request -> {
-            requests.incrementAndGet();
-            request.close();
-        });
-        // with this name, only the task's type and address give it away
+    void onlyTheUsersOwnBuildPublishesEvenIfTheTestsDependOnThat() throws Exception {
+        Path outside = shop.folder().resolve("outside");
         shop.write("app/build.gradle", """
                 apply plugin: 'maven-publish'
+                group = 'shop'
+                version = '1'
                 publishing {
                     publications { app(MavenPublication) { from components.java } }
-                    repositories { maven { name = 'test'; url = 'http://127.0.0.1:%d'; allowInsecureProtocol = true } }
+                    repositories { maven { url = '%1$s/repository' } }
                 }
-                build.dependsOn 'publishAppPublicationToTestRepository'
-                """.formatted(repository.getAddress().getPort()));
+                jar.destinationDirectory = file('%1$s/server')
+                def log = file('%1$s/log')
+                ['announce', 'upload', 'stopServer'].each { name -> task(name).doLast { log << name + '\\n' } }
+                test.dependsOn 'publish', 'jar'
+                test.finalizedBy 'upload', 'stopServer'
+                """.formatted(outside));
+        shop.test("app", "test", "TillTest", "Till.add();");
         shop.commit();
+        shop.till("app", FEW - 1);
 
-        repository.start();
-        try {
-            assertThat(compare(2, "build").err()).contains("does not run ':app:publishAppPublicationToTestRepository'");
-        } finally {
-            repository.stop(0);
+        compare(0, "build", "announce", "-D", "org.gradle.configuration-cache=true");
+
+        assertThat(Files.readAllLines(outside.resolve("log")))
+                .containsExactlyInAnyOrder("announce", "upload", "stopServer", "stopServer");
+        byte[] built = Files.readAllBytes(tree.resolve("app/build/classes/java/main/app/Till.class"));
+        for (String jar : List.of("server/app-1.jar", "repository/shop/app/1/app-1.jar")) {
+            try (ZipFile published = new ZipFile(outside.resolve(jar).toFile())) {
+                assertThat(published.getInputStream(published.getEntry("app/Till.class"))).as(jar).hasBinaryContent(built);
+            }
         }
-        assertThat(requests).hasValue(0);
-        assertThat(tree.resolve("app/build/classes")).doesNotExist();
     }
 
     private CommandLineRun compare(int exitCode, String... build) throws Exception {

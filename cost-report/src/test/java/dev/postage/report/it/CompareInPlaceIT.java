@@ -67,7 +67,7 @@ final class CompareInPlaceIT {
         CommandLineRun run = compare(0, Map.of(), "--", "package");
 
         assertThat(takeRuns())
-                .containsExactly("a counted in place", "a", "a in place", "b counted in place", "a counted");
+                .containsExactly("a counted in place", "a", "a counted", "a in place", "b counted in place", "a counted");
         assertThat(run.out()).contains("Failed with the agent but passed without it");
         assertThat(folder.resolve("shop/a/target/surefire-reports/TEST-a.TillTest.xml"))
                 .content()
@@ -114,29 +114,93 @@ final class CompareInPlaceIT {
     }
 
     @Test
-    void aDeploymentIsRefusedEvenIfOnlyThePomAsksForIt() throws Exception {
+    void onlyTheUsersOwnBuildPublishesAndIntegrationTestsStillGetTheirPackage() throws Exception {
         modules("", "", "");
         Path repository = folder.resolve("repository");
+        Path server = folder.resolve("server");
         shop.addToPom("<plugins>", "<defaultGoal>deploy</defaultGoal>");
+        plugins(
+                "a",
+                plugin("antrun", "3.1.0", "package", "run", """
+                        <target><copy file="target/a-1.jar" tofile="%s/copied.jar" overwrite="true"/></target>
+                        """.formatted(server)),
+                plugin("shade", "3.6.0", "package", "shade", "<outputFile>%s/shaded.jar</outputFile>".formatted(server)),
+                plugin("failsafe", "3.5.4", "integration-test", "integration-test", ""));
+        shop.test("a", "test", "TillIT", "Till.add(); org.junit.Assert.assertTrue(new java.io.File(\"target/a-1.jar\").exists());");
+        shop.commit();
+        shop.till("a", 99);
 
         CommandLineRun run = compare(
-                2,
+                0,
                 Map.of(),
                 "--",
                 "-Dmaven.install.skip",
                 "-DaltDeploymentRepository=own::default::" + repository.toUri());
 
-        assertThat(run.err()).contains("does not run 'deploy:deploy'");
-        assertThat(repository).doesNotExist();
+        assertThat(run.out()).contains("3 pass");
+        byte[] built = Files.readAllBytes(folder.resolve("shop/a/target/classes/a/Till.class"));
+        for (Path jar : List.of(server.resolve("copied.jar"), server.resolve("shaded.jar"), repository.resolve("com/acme/a/1/a-1.jar"))) {
+            try (ZipFile published = new ZipFile(jar.toFile())) {
+                assertThat(published.getInputStream(published.getEntry("a/Till.class"))).as("%s", jar).hasBinaryContent(built);
+            }
+        }
+    }
+
+    @Test
+    void aJvmThatCrashesOnlyOnceLeavesTheBuildFailed() throws Exception {
+        modules("", "if (new java.io.File(\"%s\").createNewFile()) Runtime.getRuntime().halt(1);".formatted(folder.resolve("once")), "");
+
+        assertThat(compare(1, Map.of()).err()).contains("your build failed", "flaky");
+        assertThat(takeRuns()).containsExactly("a counted in place", "a counted");
+    }
+
+    @Test
+    void theFirstShardRunsAllTestsForACoverageRuleAndFindsTheReportsOfEachFork() throws Exception {
+        modules("<reportsDirectory>target/reports-${surefire.forkNumber}</reportsDirectory>", "", "");
+        shop.addToPom("</properties>", "<argLine/>");
+        shop.addToPom("</argLine>", " @{argLine}");
+        shop.test("a", "test", "StockTest", "");
+        shop.write("a/pom.xml", withPlugins("a", jacoco("""
+                <execution><goals><goal>prepare-agent</goal><goal>check</goal></goals><configuration><rules><rule><limits>
+                  <limit><counter>CLASS</counter><minimum>1.0</minimum></limit>
+                </limits></rule></rules></configuration></execution>
+                """)));
+        shop.commit();
+        shop.till("a", 99);
+
+        assertThat(compare(0, Map.of(), "--shard", "1/2", "--json", "../1.json", "--", "verify").out())
+                .contains("All coverage checks have been met", "A coverage rule needs all the tests");
+        compare(0, Map.of(), "--shard", "2/2", "--json", "../2.json", "--", "verify");
+
+        assertThat(takeRuns()).containsOnlyOnce("a counted in place", "b counted in place");
+        assertThat(shop.postage("merge", "../1.json", "../2.json").ends(0).out()).contains("3 pass");
+    }
+
+    @Test
+    void classesThatJacocoHasInstrumentedOfflineAreCountedInTheCopy() throws Exception {
+        modules("", "", "");
+        shop.write("a/pom.xml", withPlugins("a", jacoco("<execution><goals><goal>instrument</goal></goals></execution>"))
+                .replace("<build>", """
+                        <dependencies><dependency>
+                          <groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>0.8.14</version>
+                          <classifier>runtime</classifier><scope>test</scope>
+                        </dependency></dependencies><build>
+                        """));
+        shop.commit();
+        shop.till("a", 99);
+
+        compare(0, Map.of(), "--strict", "--json", "../result.json");
+
+        assertThat(folder.resolve("result.json")).content().contains("JaCoCo instruments the classes offline");
     }
 
     @Test
     void theCopyDoesNotGoOnToAnUploadThatARedBuildNeverReaches() throws Exception {
         modules("", "org.junit.Assert.fail();", "");
         Path repository = folder.resolve("repository");
-        plugin("a", "deploy", "3.1.2", "deploy-file", """
+        plugins("a", plugin("deploy", "3.1.2", "package", "deploy-file", """
                 <file>pom.xml</file><pomFile>pom.xml</pomFile><packaging>xml</packaging><url>%s</url>
-                """.formatted(repository.toUri()));
+                """.formatted(repository.toUri())));
 
         compare(1, Map.of(), "--", "package");
 
@@ -146,12 +210,12 @@ final class CompareInPlaceIT {
     @Test
     void aSecondRunDoesNotEditTheJarOfTheFirstAgain() throws Exception {
         modules("", "", "org.junit.Assert.assertFalse(COUNTED);");
-        plugin("a", "shade", "3.6.0", "shade", """
+        plugins("a", plugin("shade", "3.6.0", "package", "shade", """
                 <createDependencyReducedPom>false</createDependencyReducedPom>
                 <relocations><relocation>
                   <pattern>a.</pattern><shadedPattern>a.own.</shadedPattern>
                 </relocation></relocations>
-                """);
+                """));
 
         compare(0, Map.of(), "--", "package");
 
@@ -166,11 +230,11 @@ final class CompareInPlaceIT {
                 "<testFailureIgnore>true</testFailureIgnore>",
                 "org.junit.Assert.assertFalse(COUNTED); new java.io.File(\"target/covered\").mkdir();",
                 "");
-        plugin("a", "enforcer", "3.6.2", "enforce", """
+        plugins("a", plugin("enforcer", "3.6.2", "package", "enforce", """
                 <rules><requireFilesExist>
                   <files><file>${project.build.directory}/covered</file></files>
                 </requireFilesExist></rules>
-                """);
+                """));
 
         assertThat(compare(0, Map.of(), "--", "package").out()).contains("Failed with the agent but passed without it");
     }
@@ -201,18 +265,36 @@ final class CompareInPlaceIT {
         assertThat(takeRuns()).startsWith("a in place", "b counted in place", "b counted");
     }
 
-    /** Commits a module whose packaging ends with a goal of one of Maven's own plugins. */
-    private void plugin(String module, String name, String version, String goal, String settings) throws Exception {
-        String build = """
-                <build><plugins><plugin>
+    /** Commits a module with these plugins. */
+    private void plugins(String module, String... plugins) throws Exception {
+        shop.write(module + "/pom.xml", withPlugins(module, plugins));
+        shop.commit();
+    }
+
+    private static String withPlugins(String module, String... plugins) {
+        return MODULE.formatted(module)
+                .replace("</project>", "<build><plugins>" + String.join("", plugins) + "</plugins></build></project>");
+    }
+
+    /** One of Maven's own. */
+    private static String plugin(String name, String version, String phase, String goal, String settings) {
+        return """
+                <plugin>
                   <artifactId>maven-%s-plugin</artifactId><version>%s</version>
                   <executions><execution>
-                    <phase>package</phase><goals><goal>%s</goal></goals><configuration>%s</configuration>
+                    <phase>%s</phase><goals><goal>%s</goal></goals><configuration>%s</configuration>
                   </execution></executions>
-                </plugin></plugins></build></project>
-                """.formatted(name, version, goal, settings);
-        shop.write(module + "/pom.xml", MODULE.formatted(module).replace("</project>", build));
-        shop.commit();
+                </plugin>
+                """.formatted(name, version, phase, goal, settings);
+    }
+
+    private static String jacoco(String execution) {
+        return """
+                <plugin>
+                  <groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.14</version>
+                  <executions>%s</executions>
+                </plugin>
+                """.formatted(execution);
     }
 
     /** Commits two modules whose tests note each of their runs, and end with these statements. */

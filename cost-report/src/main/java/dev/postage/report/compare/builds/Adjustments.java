@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * @param forked whether tests were moved out of Maven's own JVM
  * @param onOtherJdks the test tasks that were left out, because their module's first one uses another JDK
  * @param otherTests the goals or tasks that would run further tests
+ * @param leftOut the steps of the package that the copy has not run, because it does not know that tests need them
+ * @param unsplit whether a module's tests all run in the first shard, because of its coverage rule
  * @param rewritten the names of the source files whose lines the build has moved
  */
 public record Adjustments(
@@ -26,8 +28,7 @@ public record Adjustments(
         List<String> newerJava,
         boolean forked,
         List<String> onOtherJdks,
-        List<String> otherTests,
-        List<String> rewritten) {
+        List<String> otherTests, List<String> leftOut, boolean unsplit, List<String> rewritten) {
 
     private static final int MAX_NAMED = 3;
     private static final String COPY =
@@ -42,6 +43,10 @@ public record Adjustments(
         if (!onOtherJdks.isEmpty()) {
             notes.add("NOT CHECKED, because a module is counted on one JDK only: " + String.join(", ", onOtherJdks)
                     + ".");
+        }
+        if (unsplit) {
+            notes.add("A coverage rule needs all the tests of its module, so the first shard runs them."
+                    + " To split them, check coverage in another job.");
         }
         if (!rewritten.isEmpty()) {
             notes.add("The build rewrites " + PlainText.abridged(rewritten, ", ", MAX_NAMED, "file")
@@ -87,7 +92,7 @@ public record Adjustments(
                 + (newerJava.isEmpty() ? "" : ", on Java " + PlainText.enumerated(newerJava))
                 + (oldJava.isEmpty() || !newerJava.isEmpty()
                         ? ""
-                        : ", on Java " + Runtime.version().feature() + " instead of " + PlainText.enumerated(oldJava))
-                + ".";
+                        : ", on Java " + Runtime.version().feature() + " instead of " + PlainText.enumerated(oldJava)) + "."
+                + (leftOut.isEmpty() ? "" : " It has left out " + PlainText.abridged(leftOut, ", ", MAX_NAMED, "step") + ".");
     }
 }

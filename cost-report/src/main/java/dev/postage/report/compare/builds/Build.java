@@ -25,6 +25,12 @@ public final class Build {
     /** An argument whose value could be a secret, which the name of a test is not. */
     private static final Pattern SETTING = Pattern.compile("(?s)(?!-D(it\\.)?test=|--tests=).*=.*");
 
+    /** Quarkus builds and publishes its image in the same step as the package. */
+    private static final List<String> NO_IMAGES = List.of(
+            "-Dquarkus.container-image.build=false",
+            "-Dquarkus.container-image.push=false",
+            "-Dquarkus.kubernetes.deploy=false");
+
     private final String prefix;
     private final Path checkout;
     private final BuildExchange exchange;
@@ -40,6 +46,7 @@ public final class Build {
     private List<Path> changed = List.of();
     private List<Integer> shard = List.of();
     private List<String> renamed = List.of();
+    private List<Path> unsplit = List.of();
     private Optional<Path> folder = Optional.empty();
     private Counterparts counterparts = new Counterparts(List.of(), List.of());
     private List<Path> differences = List.of();
@@ -126,7 +133,8 @@ public final class Build {
                 + (shortcuts.whole() ? " whole" : "")
                 + shard
                 + renamed
-                + (lacksModule ? counterparts : "")
+ + unsplit.stream().map(checkout::relativize).toList()
+ + (lacksModule ? counterparts : "")
                 + supportModules.description();
     }
 
@@ -165,6 +173,7 @@ public final class Build {
                 .read(List.of());
         jdks.learn(facts.moved(own::toCheckout));
         supportModules.learn(facts);
+        unsplit = facts.modulesWith("unsplit").stream().map(own::toCheckout).sorted().toList();
         facts.values("goal").stream().filter(not(arguments::contains)).forEach(arguments::add);
         counterparts = Counterparts.of(result).moved(own::toCheckout);
         return result;
@@ -225,6 +234,7 @@ public final class Build {
             words.add("-DskipTests");
         }
         words.addAll(own);
+        words.addAll(NO_IMAGES);
         ExternalTool.Result output;
         try (BuildWatcher watcher = new BuildWatcher(exchange, steps, step)) {
             watcher.start();
@@ -267,15 +277,16 @@ public final class Build {
         exchange.set("plain", shortcuts.plain());
         exchange.set("mixed", mixedTimeLimit.map(Duration::toSeconds).stream().toList());
         exchange.set("checkout", List.of(checkout));
-        // the copy carries on after failures, and builds the base, so it may get further than the user's build
-        exchange.set(
-                "refused",
-                tree.map(any -> OutsideEffects.STEP.pattern()).stream().toList());
+        exchange.set("unsplit", unsplit);
         exchange.set("locale", tree.map(own -> own.build().locale()).stream().toList());
         if (tests.agent().isPresent()) {
             tests.agent().get().writeTo(exchange);
             jdks.writeTo(exchange);
             exchange.set("main-code", inCheckout(supportModules.mainCode()));
+        }
+        if (tests.trial()) {
+            exchange.set("trial", true);
+            exchange.set("default-options", SuiteAgent.JIT_OPTIONS);
         }
     }
 

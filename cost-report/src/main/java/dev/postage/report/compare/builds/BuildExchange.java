@@ -1,5 +1,7 @@
 package dev.postage.report.compare.builds;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.postage.report.compare.tools.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +30,7 @@ import java.util.stream.Stream;
  *       The former include the {@code origins} of moved tests. With {@code also-make}, Maven adds what they use
  *   <li>{@code scenarios}: set if scenarios and cost tests are wanted
  *   <li>{@code whole}: set to build all modules, and with Maven to package them
- *   <li>{@code plain}: set to run every plugin and task, and the tool's JVM with the user's options alone
+ *   <li>{@code plain}: set to run the checks that come before the tests, and the tool's JVM with the user's options alone
  *   <li>{@code mixed}: for a {@link MixedCopy}, which must not be compiled, the time limit of its tests in seconds
  *   <li>{@code checkout}: the folder outside which the build must not compile
  *   <li>{@code newest-java}: the {@link TestJdks}, each as a module's folder, a version and an executable
@@ -38,7 +40,9 @@ import java.util.stream.Stream;
  *   <li>{@code locale}: the value of {@code LC_ALL}, if the build must have that of an {@link InPlaceBuild}
  *   <li>{@code in-place}: set for such a build, which only gets the agent and the shard
  *   <li>{@code counted}: a module's folder and an execution or task whose tests now run without the agent
- *   <li>{@code refused}, {@code crash}: patterns for the {@link OutsideEffects}, and for a crashed test JVM
+ *   <li>{@code trial}: set if the agent must come without the allowances of a copy, as it does in place
+ *   <li>{@code unsplit}: the folders of the modules whose tests all run in the first shard
+ *   <li>{@code crash}: a pattern for the message of a crashed test JVM
  * </ul>
  *
  * <p>The build appends rows to {@code facts}: a module's folder, a key and a value, separated by tabs. The keys are:
@@ -55,9 +59,11 @@ import java.util.stream.Stream;
  *   <li>{@code scaffolding}: the module is one of the {@link SupportModules}
  *   <li>{@code reactor}: the tool has read all build files
  *   <li>in place: {@code counting}, an execution or task that has the agent; {@code uncounted}, why one cannot have it;
- *       {@code refused}, the step at which the build was stopped; {@code goal}, a default goal or task that it runs
+ *       {@code tests-failed}, the module's tests have ended the build; {@code goal}, a default goal or task that it
+ *       runs; {@code unsplit}, a coverage rule needs all of the module's tests
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
- *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests}: the {@link Adjustments}
+ *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests},
+ *       {@code left-out}: the {@link Adjustments}
  * </ul>
  */
 record BuildExchange(Path folder) {
@@ -97,6 +103,10 @@ record BuildExchange(Path folder) {
 
         boolean has(String key) {
             return withKey(key).findAny().isPresent();
+        }
+
+        Set<Path> modulesWith(String key) {
+            return withKey(key).map(Fact::module).collect(Collectors.toSet());
         }
 
         /** The same facts about the modules in other folders. */

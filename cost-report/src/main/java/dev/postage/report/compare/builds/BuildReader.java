@@ -76,6 +76,8 @@ record BuildReader(
                         facts.has("forked"),
                         facts.values("other-jdk"),
                         facts.values("other-tests"),
+ facts.values("left-out"),
+ facts.has("unsplit"),
                         rewritten),
                 new BuildLog(output.text(), secrets));
     }
@@ -190,6 +192,7 @@ record BuildReader(
                 .matcher(COLOUR.matcher(reason).replaceAll(""))
                 .replaceAll("")
                 .replace(checkout + File.separator, ""));
-        return PlainText.shortened(text.replaceAll("\\s+", " ").strip().replaceFirst("[.:?]$", ""), MAX_REASON);
+        // a cut in the middle would join the start of one error to the end of another
+ return PlainText.truncated(text.replaceAll("\\s+", " ").strip().replaceFirst("[.:?]$", ""), MAX_REASON);
     }
 }

@@ -63,7 +63,7 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
     @Override
     public List<String> withPostage(List<String> arguments, BuildExchange exchange) throws IOException {
         exchange.provide(SCRIPT, SCRIPT);
-        List<String> words = new ArrayList<>(List.of(
+        List<String> own = List.of(
                 // a daemon would outlive the checkout, and would not end on Ctrl-C
                 "--no-daemon",
                 // the script reads the project while tasks run
@@ -73,11 +73,11 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
                 "-Dorg.gradle.unsafe.isolated-projects=false",
                 "-Dorg.gradle.configureondemand=false",
                 "--init-script",
-                exchange.folder().resolve(SCRIPT).toString()));
-        arguments.stream()
-                .filter(word ->
-                        !word.matches("--((no-)?daemon|configuration-cache|isolated-projects|configure-on-demand)"))
-                .forEach(words::add);
+                exchange.folder().resolve(SCRIPT).toString());
+        List<String> words = new ArrayList<>(arguments);
+        words.removeIf(word -> word.matches("--((no-)?daemon|configuration-cache|isolated-projects|configure-on-demand)"));
+        // the last value of a property wins, however it is spelt, but only options of tasks may follow a '--'
+        words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), own);
         return words;
     }
 

@@ -1,5 +1,7 @@
 package dev.postage.report.compare.builds;
 
+import java.util.HashSet;
+import java.util.Comparator;
 import dev.postage.report.compare.builds.BuildExchange.Fact;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Status;
@@ -31,14 +33,13 @@ public final class InPlaceBuild {
     private final Cleanup cleanup;
     private final List<String> counted = new ArrayList<>();
     private OptionalInt exitCode = OptionalInt.empty();
-    private int latestCode;
-    private boolean suspect;
+    
     private Optional<String> failure = Optional.empty();
 
     /**
      * One run of the build.
      *
-     * @param suspect whether a test has failed, or its JVM has broken down, in a module that ran with the agent
+     * @param suspect whether tests have failed or their JVMs have broken down, and all of those ran with the agent
      * @param uncounted why tests ran without the agent although their counts are wanted; continues "because"
      */
     public record Attempt(BuildResult result, boolean passed, boolean suspect, Optional<String> uncounted) {}
@@ -58,12 +59,11 @@ public final class InPlaceBuild {
      * @param directory where the user started the command
      * @param arguments the user's, for the build tool; none to run the tests
      * @throws LaunchException if there is no build file
-     * @throws OutsideEffects.RefusedException if an argument has effects outside the machine
      */
     public InPlaceBuild(
             Path directory, List<String> arguments, Map<String, String> environment, Steps steps, Cleanup cleanup)
             throws LaunchException, IOException {
-        OutsideEffects.refuseIn(arguments);
+        
         this.directory = directory.toRealPath();
         Optional<BuildTool> named = BuildTool.named(this.directory, arguments, cleanup);
         this.root =
@@ -97,11 +97,9 @@ public final class InPlaceBuild {
         }
     }
 
-    /** The same as {@link #finish}, once it is known that the agent has not caused the failures of the latest run. */
-    public void accept() throws LaunchException, InterruptedException {
-        if (suspect) {
-            exitCode = OptionalInt.of(latestCode);
-        }
+    /** The same as {@link #finish}. A failure goes on with this remark, which continues a sentence or is empty. */
+    public void finish(String remark) throws LaunchException, InterruptedException {
+        failure = failure.map(reason -> reason + remark);
         finish();
     }
 
@@ -116,50 +114,47 @@ public final class InPlaceBuild {
         exchange.set("in-place", true);
         exchange.set("counted", counted);
         exchange.set("default-options", SuiteAgent.JIT_OPTIONS);
-        exitCode = OptionalInt.empty();
-        suspect = false;
-        latestCode = start(
-                "run " + number + (counted.isEmpty() ? ", to count your change" : ", in case the agent broke tests")
+        int code = start(
+"run " + number + (counted.isEmpty() ? ", to count your change" : ", in case the agent broke tests")
                         + ": running your build",
                 tool.withPostage(MavenTool.withExtensionsOf(environment, arguments), exchange),
                 Map.of(BuildExchange.VARIABLE, exchange.folder().toString()));
         Facts facts = exchange.facts();
-        if (facts.has("refused")) {
-            throw new OutsideEffects.RefusedException(facts.values("refused").get(0));
+        if (code != 0 && !facts.has("reactor")) {
+            // Postage's extension or script may be the cause, so the user is still owed a build
+            exitCode = OptionalInt.empty();
+            throw new LaunchException("it did not start with Postage, but then passed without it. Run the job again");
         }
-        Set<Path> counting = facts.withKey("counting").map(Fact::module).collect(Collectors.toSet());
-        // a failure is only final once it is clear that Postage has not caused it
-        if (latestCode == 0 || (facts.has("reactor") && counting.isEmpty())) {
-            exitCode = OptionalInt.of(latestCode);
-        }
+        exitCode = OptionalInt.of(code);
         if (!facts.has("output")) {
             return Optional.empty();
         }
         facts.withKey("counting").forEach(fact -> counted.add(fact.module() + "\t" + fact.value()));
         BuildResult result = build.readInPlace(tool, root, facts);
         List<BuildResult.Outcome> failed = result.outcomes().stream()
-                .filter(test -> test.status() == Status.FAILED)
+                .filter(test -> test.status() == Status.FAILED || test.status() == Status.RETRIED)
+                .sorted(Comparator.comparing(test -> test.status() == Status.RETRIED))
                 .toList();
-        boolean crashed = facts.withKey("crashed").map(Fact::module).anyMatch(counting::contains);
-        suspect = crashed || failed.stream().anyMatch(test -> counting.contains(test.module()));
-        if (!suspect) {
-            exitCode = OptionalInt.of(latestCode);
-        }
+        Set<Path> troubled = new HashSet<>(facts.modulesWith("tests-failed"));
+        troubled.addAll(facts.modulesWith("crashed"));
+        failed.forEach(test -> troubled.add(test.module()));
+        boolean suspect = !troubled.isEmpty() && facts.modulesWith("counting").containsAll(troubled);
         // a module that was only skipped has no reason, and a failed test may have been ignored
         boolean brokeDown =
                 facts.has("crashed") || !facts.values("broken").stream().allMatch(String::isEmpty);
         failure = brokeDown
                 ? result.breakdown()
                 : failed.stream().map(InPlaceBuild::described).findFirst();
-        Optional<String> uncounted = crashed
-                ? Optional.of("a test JVM broke down with the agent")
+        Optional<String> uncounted = facts.has("crashed") ? Optional.of("a test JVM broke down with the agent")
                 : facts.values("uncounted").stream().findFirst();
-        return Optional.of(new Attempt(result, latestCode == 0, suspect, uncounted));
+        return Optional.of(new Attempt(result, code == 0, suspect, uncounted));
     }
 
     private static String described(BuildResult.Outcome test) {
-        return test.className() + (test.name().isEmpty() ? "" : "." + test.name()) + " fails with "
-                + test.message().lines().findFirst().orElse("no message");
+        String ending = test.status() == Status.RETRIED
+                ? " passed only when it was retried"
+                : " fails with " + test.message().lines().findFirst().orElse("no message");
+        return test.className() + (test.name().isEmpty() ? "" : "." + test.name()) + ending;
     }
 
     private int start(String step, List<String> words, Map<String, String> added)

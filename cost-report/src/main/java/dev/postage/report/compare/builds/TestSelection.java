@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param classes the test classes to keep; empty for all. Others may run too, as in a suite file
  * @param excluded tests to skip if the build tool can, as {@code package.Class#method}
  * @param agent empty to run the tests as the project does, with its own JDK and JaCoCo
+ * @param trial whether the agent comes as it does in place: beside JaCoCo, and without more time or stack
  */
 public record TestSelection(
         Kind kind,
@@ -22,10 +23,11 @@ public record TestSelection(
         List<Path> modules,
         Collection<String> classes,
         Collection<String> excluded,
-        Optional<SuiteAgent> agent) {
+        Optional<SuiteAgent> agent, boolean trial) {
+
     /** Only compiles. */
     public static final TestSelection NONE =
-            new TestSelection(Kind.NONE, "skip", List.of(), List.of(), List.of(), Optional.empty());
+            new TestSelection(Kind.NONE, "skip", List.of(), List.of(), List.of(), Optional.empty(), false);
 
     /** The kinds of tests. */
     public enum Kind {
@@ -36,7 +38,12 @@ public record TestSelection(
 
     /** Tests without {@code @MessageCost}. */
     public static TestSelection ordinary(List<Path> modules, Collection<String> classes, Optional<SuiteAgent> agent) {
-        return new TestSelection(Kind.ORDINARY, "skip", modules, classes, List.of(), agent);
+        return new TestSelection(Kind.ORDINARY, "skip", modules, classes, List.of(), agent, false);
+    }
+
+    /** The same with the agent, under the conditions of the user's own build. */
+    public TestSelection asTrial() {
+        return new TestSelection(kind, costMode, modules, classes, excluded, agent, true);
     }
 
     /** Classes that have tests with {@code @MessageCost}. */
@@ -46,9 +53,7 @@ public record TestSelection(
                 mode,
                 modules.stream().map(BuiltModule::folder).toList(),
                 classes,
-                List.of(),
-                Optional.empty());
-    }
+                List.of(), Optional.empty(), false); }
 
     /** Names these tests of a commit, such as {@code 2 classes of main}. */
     String describe(Commit commit) {
@@ -57,6 +62,6 @@ public record TestSelection(
 
     /** The same selection, which leaves out these tests. */
     public TestSelection without(Collection<String> tests) {
-        return new TestSelection(kind, costMode, modules, classes, tests, agent);
+        return new TestSelection(kind, costMode, modules, classes, tests, agent, trial);
     }
 }

@@ -1,7 +1,8 @@
 package dev.postage.report.compare.extension;
 
-import static java.util.stream.Collectors.toCollection;
 
+
+import java.util.Collections;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     /** These compiler plugins would compile everything once more when some modules are tested again. */
     private static final Pattern COMPILERS = Pattern.compile("(kotlin|scala)-maven-plugin");
 
+    /** Goals on the command line that compile or run tests, or start and stop the servers for them. */
+    private static final Pattern TEST_GOALS =
+            Pattern.compile("(.*:)?(maven-)?(resources|compiler|surefire|failsafe)(-plugin)?:.*|.*:(start|stop).*");
     /** Marks the modules whose tests run. */
     static final String TESTED = "postage.tested";
 
@@ -110,17 +114,25 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         return tested;
     }
 
-    /** A fresh checkout needs no cleaning, and neither side may end up in a repository. */
+    /** Ends the user's phases with the tests, and drops each goal that could do something else with the compiled code. */
     private static List<String> goals(List<String> given, boolean scenarios) {
         String phase = scenarios || Exchange.isSet("whole") ? "package" : "test";
-        List<String> goals = given.stream()
-                .filter(goal -> !goal.equals("clean"))
-                .filter(goal ->
-                        !goal.matches("[^:]+:[^:]+") || pluginsOf(goal).noneMatch(name -> isUnneeded(name, scenarios)))
-                .map(goal -> goal.replaceFirst("^(install|deploy)$", "verify").replaceFirst("^test$", phase))
-                .collect(toCollection(ArrayList::new));
-        if (goals.isEmpty()) {
-            goals.add(phase);
+        List<String> goals = new ArrayList<>();
+        boolean compiled = false;
+        for (String goal : given) {
+            if (goal.contains(":")) {
+                boolean prepares = !compiled && pluginsOf(goal).noneMatch(name -> isUnneeded(name, scenarios));
+                if (prepares || TEST_GOALS.matcher(goal).matches()) {
+                    goals.add(goal);
+                }
+            } else if (!goal.matches("((pre|post)-)?(clean|site)|site-deploy")) {
+                goals.add(goal.replaceFirst("^(install|deploy)$", "verify").replaceFirst("^test$", phase));
+                compiled = true;
+            }
+        }
+        if (!compiled && goals.stream().noneMatch(TEST_GOALS.asPredicate())) {
+            // no goal leads to the tests, so the others have nothing to prepare
+            goals = new ArrayList<>(Collections.singletonList(phase));
         }
         if (scenarios) {
             // resolves the class path of a module that has no tests
@@ -164,8 +176,11 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
                         || Pattern.compile(Exchange.setting("crash").get(0))
                                 .matcher(reason)
                                 .find()) {
-                    // in place, a failed test ends the module's build too
+                    
                     Exchange.report(module, "crashed", reason);
+                } else {
+ // in place, a failed test ends the module's build too
+ Exchange.report(module, "tests-failed", "");
                 }
             } else if (summary == null) {
                 Exchange.report(module, "broken", "");

@@ -140,7 +140,7 @@ final class CountedJvm {
             parameters.set(
                     "forkedProcessTimeoutInSeconds",
                     Integer.parseInt(Exchange.setting("mixed").get(0)));
-        } else if (timeout.matches("\\d{1,6}")) {
+        } else if (timeout.matches("\\d{1,6}") && !Exchange.isSet("trial")) {
             parameters.set("forkedProcessTimeoutInSeconds", Integer.parseInt(timeout) * TIMEOUT_FACTOR);
         }
     }

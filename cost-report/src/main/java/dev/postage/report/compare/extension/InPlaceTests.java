@@ -1,5 +1,6 @@
 package dev.postage.report.compare.extension;
 
+import java.util.regex.Pattern;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,11 @@ final class InPlaceTests {
     /** Holds the execution that is running in a module. */
     private static final String RUNNING = "postage.execution";
 
+    /** Surefire replaces it in the folder of each JVM's reports. */
+    private static final Pattern FORK_NUMBER = Pattern.compile("\\$\\{surefire\\.(fork|thread)Number}");
+    /** The modules of a parallel build draw their numbers from one range, which no parameter gives. */
+    private static final int MAX_FORKS = 1024;
+
     private final MavenProject module;
     private final Parameters parameters;
     private final String name;
@@ -32,7 +38,7 @@ final class InPlaceTests {
 
     void begin(MojoExecutionEvent event) throws ReflectiveOperationException, IOException {
         if (Exchange.isSet("shard")) {
-            new ShardClasses().applyTo(parameters);
+            new ShardClasses(module).applyTo(parameters);
             parameters.set("failIfNoTests", false);
             parameters.set("failIfNoSpecifiedTests", false);
         }
@@ -111,10 +117,14 @@ final class InPlaceTests {
 
     private Map<Path, FileTime> reports() throws ReflectiveOperationException, IOException {
         Map<Path, FileTime> reports = new HashMap<>();
-        File[] files =
-                new File(parameters.get("reportsDirectory")).listFiles((folder, file) -> file.matches("TEST-.*\\.xml"));
-        for (File file : files == null ? new File[0] : files) {
-            reports.put(file.toPath(), Files.getLastModifiedTime(file.toPath()));
+        String pattern = parameters.get("reportsDirectory");
+        int forks = FORK_NUMBER.matcher(pattern).find() ? MAX_FORKS : 1;
+        for (int fork = 1; fork <= forks; fork++) {
+            File folder = new File(FORK_NUMBER.matcher(pattern).replaceAll(String.valueOf(fork)));
+            File[] files = folder.listFiles((parent, file) -> file.matches("TEST-.*\\.xml"));
+            for (File file : files == null ? new File[0] : files) {
+                reports.put(file.toPath(), Files.getLastModifiedTime(file.toPath()));
+            }
         }
         return reports;
     }

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.extension;
 
+import java.util.Arrays;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,7 @@ import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.toolchain.Toolchain;
 
-/** Reports the folders and JDKs of a module, as its POM and its plugins have set them. */
+/** Reports the folders and JDKs of a module, and keeps a copy of the build from writing to folders outside it. */
 final class ModuleReporter {
     /** Stops the build. The user gets Postage's own message instead. */
     static final String OUTSIDE = "The build's classes are outside the checkout";
@@ -32,23 +33,33 @@ final class ModuleReporter {
                 .allMatch(this::isInCheckout);
     }
 
-    private boolean isInCheckout(String folder) {
-        Path real;
-        try {
-            real = Exchange.folderOf(module)
-                    .resolve(folder)
-                    .toFile()
-                    .getCanonicalFile()
-                    .toPath();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** A plugin may be told to put its jar where the user's own build has put theirs, such as a server's folder. */
+    void keepOutputInCheckout(Parameters parameters) throws ReflectiveOperationException {
+        for (String name : Arrays.asList("outputDirectory", "outputFile")) {
+            Object output = parameters.value(name).orElse(null);
+            boolean isPath = output instanceof File || output instanceof String;
+            if (isPath && isOutside(output.toString())) {
+                File inside = new File(module.getBuild().getDirectory(), new File(output.toString()).getName());
+                parameters.set(name, output instanceof File ? inside : inside.getPath());
+            }
         }
-        boolean inside = Exchange.isSet("in-place")
-                || real.startsWith(Exchange.setting("checkout").get(0));
+    }
+
+    private boolean isInCheckout(String folder) {
+        boolean inside = Exchange.isSet("in-place") || !isOutside(folder);
         if (!inside) {
             report("outside", folder);
         }
         return inside;
+    }
+
+    private boolean isOutside(String path) {
+        try {
+            File real = Exchange.folderOf(module).resolve(path).toFile().getCanonicalFile();
+            return !real.toPath().startsWith(Exchange.setting("checkout").get(0));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Call this after the build, because plugins add resource folders while it runs. */

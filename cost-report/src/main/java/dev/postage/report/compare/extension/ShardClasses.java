@@ -1,5 +1,9 @@
 package dev.postage.report.compare.extension;
 
+import org.apache.maven.project.MavenProject;
+import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.execution.MavenSession;
+import java.util.function.Predicate;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Array;
@@ -16,18 +20,44 @@ import java.util.zip.CRC32;
 
 /** Picks the test classes of a shard, as {@code BuildExchange} describes. */
 final class ShardClasses {
-    private final int number = Integer.parseInt(Exchange.setting("shard").get(0));
+    private static final String UNSPLIT = "postage.unsplit";
+
+ private final int number = Integer.parseInt(Exchange.setting("shard").get(0));
     private final int count = Integer.parseInt(Exchange.setting("shard").get(1));
     private final Map<String, String> renamed = Exchange.setting("renamed").stream()
             .map(row -> row.split("\t", 2))
             .collect(Collectors.toMap(row -> row[0], row -> row[1], (one, other) -> one));
 
-    /** Narrows an execution. One with a suite file, or with tests from jars, runs whole in the first shard. */
+    private final MavenProject module;
+
+    ShardClasses(MavenProject module) {
+        this.module = module;
+    }
+
+    /** A coverage rule in the user's own build needs all tests of the module, and so belongs to the first shard. */
+    void adapt(List<MojoExecution> plan, MavenSession session) {
+        Predicate<MojoExecution> rule = step -> NeededSteps.nameOf(step).equals("jacoco:check");
+        String skip = session.getUserProperties()
+                .getProperty("jacoco.skip", module.getProperties().getProperty("jacoco.skip"));
+        if (plan.stream().anyMatch(rule) && !Boolean.parseBoolean(skip)) {
+            module.setContextValue(UNSPLIT, true);
+            Exchange.report(module, "unsplit", "");
+            if (number > 1) {
+                plan.removeIf(rule);
+            }
+        }
+    }
+
+    /**
+     * Narrows an execution. One with a suite file, with tests from jars or with a coverage rule runs whole in the first
+     * shard.
+     */
     void applyTo(Parameters parameters) throws ReflectiveOperationException, IOException {
         boolean hasSuiteFile = hasItems(parameters.value("suiteXmlFiles"))
                 && parameters.get("test").isEmpty();
         File folder = new File(parameters.get("testClassesDirectory"));
-        if (hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
+        boolean unsplit = module.getContextValue(UNSPLIT) != null || Exchange.lists("unsplit", module);
+ if (unsplit || hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
             if (number > 1) {
                 parameters.set("skip", true);
             }

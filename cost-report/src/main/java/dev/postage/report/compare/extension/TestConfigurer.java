@@ -26,8 +26,10 @@ public final class TestConfigurer implements MojoExecutionListener {
         Parameters parameters = new Parameters(event.getMojo());
         Exchange.report(module, "running", execution.getArtifactId() + ":" + execution.getGoal());
         try {
-            InPlaceListener.refuseOutsideEffects(event, parameters);
-            new ModuleReporter(module).reportExecution(execution, parameters);
+            
+            ModuleReporter reporter = new ModuleReporter(module);
+            reporter.reportExecution(execution, parameters);
+            reporter.keepOutputInCheckout(parameters);
             if (runsTests(execution)) {
                 reportClassPath(module);
                 configureTests(event, parameters);
@@ -53,11 +55,12 @@ public final class TestConfigurer implements MojoExecutionListener {
             throws ReflectiveOperationException {
         boolean attaches = execution.getGoal().startsWith("prepare-agent")
                 && !parameters.get("skip").equals("true");
-        if (attaches && Exchange.isSet("agent")) {
+        boolean counted = Exchange.isSet("agent") && !Exchange.isSet("trial");
+ if (attaches && counted) {
             Exchange.report(module, "jacoco", "");
             module.setContextValue(CountedJvm.JACOCO_VERSION, execution.getVersion());
         }
-        parameters.set("skip", !attaches || Exchange.isSet("agent"));
+        parameters.set("skip", !attaches || counted);
     }
 
     private static void configureTests(MojoExecutionEvent event, Parameters parameters)
@@ -75,7 +78,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         }
         narrow(module, new TestNarrower(parameters));
         if (Exchange.isSet("shard")) {
-            new ShardClasses().applyTo(parameters);
+            new ShardClasses(module).applyTo(parameters);
         }
         // with or without the agent, a test must meet the state that the same tests have left
         if (Exchange.setting("tests").contains("ordinary")

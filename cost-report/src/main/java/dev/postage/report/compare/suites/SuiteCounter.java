@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * regression. So are the tests that the build has retried, and those whose counts were lost.
  */
 public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
-    private static final String CHECKING = "to try failed tests without the agent";
+    static final String CHECKING = "to try failed tests without the agent";
 
     /**
      * @param counts the folders that have counts files, by module
@@ -191,29 +191,21 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
                 "timeouts=" + (longTimeouts ? "long" : "usual"), "failures=" + (skipsFailures ? "skip" : "count")));
     }
 
+    /** Runs the classes of some tests of another run. */
     private Run again(String why, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
             throws LaunchException, IOException, InterruptedException {
-        return tests.isEmpty() ? Run.NONE : Run.of(runClasses(why, first, tests, agent));
-    }
+        if (tests.isEmpty()) {
+            return Run.NONE;
+        }
 
-    /** Runs the classes of some tests of another run without the agent. */
-    BuildResult checkFailed(BuildResult first, Collection<ReportedTest> tests)
-            throws LaunchException, IOException, InterruptedException {
-        return runClasses(CHECKING, first, tests, Optional.empty());
-    }
-
-    private BuildResult runClasses(
-            String why, BuildResult first, Collection<ReportedTest> tests, Optional<SuiteAgent> agent)
-            throws LaunchException, IOException, InterruptedException {
-        List<Path> modules =
+    List<Path> modules =
                 first.folders(tests.stream().map(ReportedTest::module).toList());
         BuildResult result =
                 builds.run(why, commit, TestSelection.ordinary(modules, ReportedTest.classesOf(tests), agent));
         if (result.breakdown().isEmpty() && !tests.stream().allMatch(TestOutcomes.of(result)::hasClassOf)) {
             // the build reaches a test only through another class, such as a suite
-            result = builds.run(why, commit, TestSelection.ordinary(modules, Set.of(), agent));
-        }
-        return result;
+            result = builds.run(why, commit, TestSelection.ordinary(modules, Set.of(), agent)); }
+ return Run.of(result);
     }
 
     /**

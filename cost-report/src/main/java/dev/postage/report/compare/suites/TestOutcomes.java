@@ -71,21 +71,6 @@ public record TestOutcomes(
                         && failures.keySet().stream().noneMatch(test::isInClassOf));
     }
 
-    /** Whether a test that failed in another run fails in this one too, with the same kind of exception. */
-    boolean failsLike(ReportedTest test, TestOutcomes other) {
-        return failures.containsKey(test)
-                && failures.get(test)
-                        .split(":", 2)[0]
-                        .equals(other.failures.get(test).split(":", 2)[0]);
-    }
-
-    /** Whether a test failed, and not for lack of the time, stack or heap that the agent takes. */
-    boolean failedByItself(ReportedTest test) {
-        return failures.containsKey(test)
-                && !timedOut().contains(test)
-                && !failures.get(test).matches(".*(StackOverflow|OutOfMemory)Error.*");
-    }
-
     /** The tests that passed or failed. */
     Stream<ReportedTest> ran() {
         return Stream.concat(passed.stream(), failures.keySet().stream());

@@ -11,5 +11,10 @@
       <role-hint>postage</role-hint>
       <implementation>dev.postage.report.compare.extension.TestConfigurer</implementation>
     </component>
+    <component>
+      <role>org.apache.maven.execution.ProjectExecutionListener</role>
+      <role-hint>postage</role-hint>
+      <implementation>dev.postage.report.compare.extension.PlanListener</implementation>
+    </component>
   </components>
 </component-set>

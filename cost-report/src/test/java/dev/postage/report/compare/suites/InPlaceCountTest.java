@@ -1,5 +1,7 @@
 package dev.postage.report.compare.suites;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static dev.postage.report.compare.suites.ScriptedBuilds.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -49,10 +51,11 @@ final class InPlaceCountTest {
     }
 
     @Test
-    void aTestThatFailsOnlyAfterAnotherIsFoundByTheSecondBuild() {
-        assertThatThrownBy(() -> count(Map.of("now", FAILS, "now alone", PASSES)))
+    void aTestThatFailsOnlyAfterAnotherStaysFailed() {
+        assertThatThrownBy(() -> count(Map.of("now", FAILS, "now alone", PASSES, "now narrow", PASSES)))
                 .hasMessage("red");
-        assertThat(hadAgent).hasSize(2);
+        assertThat(builds.runs).containsExactly("now(a b)", "now plain(b)", "now(b)", "now(a b)", "now plain(a b)");
+        assertThat(hadAgent).hasSize(1);
     }
 
     @Test
@@ -60,7 +63,7 @@ final class InPlaceCountTest {
         CountedSuites counted = count(Map.of("now", FAILS, "now plain", PASSES)).orElseThrow();
 
         assertThat(counted.statuses().values()).containsExactly(TestStatus.CUT_SHORT);
-        assertThat(builds.runs).containsExactly("now(a b)", "now plain(b)", "now plain(a b)", "now(b)");
+        assertThat(builds.runs).containsExactly("now(a b)", "now plain(b)", "now(b)", "now plain(a b)", "now(b)");
     }
 
     @Test
@@ -72,12 +75,41 @@ final class InPlaceCountTest {
     }
 
     @Test
-    void aFlakyTestIsNoPass() {
-        assertThatThrownBy(() -> count(Map.of("now", FAILS, "now plain", PASSES, "now narrow", PASSES)))
-                .isInstanceOfSatisfying(
-                        LaunchException.class,
-                        failure -> assertThat(failure.isNotComparable()).isTrue())
-                .hasMessageContainingAll("B.runs failed with wrong", "flaky");
+    void aCrashThatComesBackOnlyWithTheAgentIsItsFault() throws Exception {
+        obstacle = Optional.of("a test JVM broke down with the agent");
+
+        assertThat(count(Map.of("now", "crash", "now plain", PASSES))).isEmpty();
+        assertThat(builds.runs).containsExactly("now()", "now()", "now plain(a b)", "now plain(a b)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FAILS, "a=1k; b=1k hangs", "a=1k; b=1k retried", "crash"})
+    void aFailureThatDoesNotComeBackStaysFailed(String first) {
+        assertThatThrownBy(() -> count(Map.of("now", first, "now again", PASSES, "now plain", PASSES, "now narrow", PASSES)))
+                .hasMessageStartingWith("red. It did not fail again");
+        assertThat(hadAgent).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a=1k; b=1k hangs", "a=1k; b=1k retried", "crash"})
+    void aFailureThatComesBackWithoutTheAgentStaysFailed(String each) {
+        assertThatThrownBy(() -> count(Map.of("now", each))).hasMessage("red");
+        assertThat(hadAgent).hasSize(1);
+    }
+
+    @Test
+    void aFlakyTestIsNotExcusedBesideOneThatTheAgentBreaks() {
+        assertThatThrownBy(() -> count(Map.of(
+                        "now", "a=1k fails; b=1k fails", "now again", FAILS, "now narrow", FAILS, "now plain", PASSES)))
+                .hasMessageContaining("flaky");
+    }
+
+    @Test
+    void aPassingBuildThatHasRetriedATestRunsOnce() throws Exception {
+        ignoresFailures = true;
+
+        assertThat(count(Map.of("now", "a=1k; b=1k retried", "now narrow", PASSES))).isPresent();
+        assertThat(builds.runs).containsExactly("now(a b)", "now(b)");
     }
 
     @Test
@@ -123,14 +155,15 @@ final class InPlaceCountTest {
         Optional<SuiteAgent> used = agent.filter(any -> hadAgent.isEmpty() || failsInEachRun);
         hadAgent.add(agent.isPresent());
         BuildResult result = builds.run("", NOW, TestSelection.ordinary(List.of(), Set.of(), used));
-        boolean failed = !TestOutcomes.of(result).failures().isEmpty();
+        TestOutcomes outcomes = TestOutcomes.of(result);
+        boolean failed = !outcomes.failures().isEmpty() || !outcomes.retried().isEmpty() || result.breakdown().isPresent();
         passed = !failed || ignoresFailures;
         return Optional.of(new Attempt(result, passed, failed && used.isPresent(), obstacle));
     }
 
-    private void requirePass() throws LaunchException {
+    private void requirePass(String remark) throws LaunchException {
         if (!passed) {
-            throw new LaunchException("red");
+            throw new LaunchException("red" + remark);
         }
     }
 }

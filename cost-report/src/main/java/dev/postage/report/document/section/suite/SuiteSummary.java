@@ -1,5 +1,6 @@
 package dev.postage.report.document.section.suite;
 
+import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.NotCompared;
@@ -47,8 +48,16 @@ public final class SuiteSummary {
     }
 
     private static String subject(List<TestSuite> suites) {
-        return CauseFormatter.counted(
-                suites.stream().flatMap(suite -> suite.tests().stream()).map(TestSuite.Test::kind));
+        List<TestSuite.Test> rows = suites.stream().flatMap(suite -> suite.tests().stream()).toList();
+        String counted = CauseFormatter.counted(rows.stream().map(TestSuite.Test::kind));
+        if (!rows.stream().allMatch(row -> row.kind() == RowKind.TEST)) {
+            return counted;
+        }
+        // build tools report each run of a parameterized or repeated test as a test
+        long runs = rows.stream()
+                .mapToLong(row -> row.first().runs() + row.later().map(RunCosts::runs).orElse(0L))
+                .sum();
+        return runs > rows.size() ? counted + " (" + Numbers.whole(runs) + " runs)" : counted;
     }
 
     private static String verdict(List<TestSuite> suites) {

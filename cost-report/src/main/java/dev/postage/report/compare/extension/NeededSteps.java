@@ -1,0 +1,88 @@
+package dev.postage.report.compare.extension;
+
+
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.maven.plugin.MojoExecution;
+
+/**
+ * Picks the steps that a copy of the build needs in order to test a module. Any other step could publish the copy's
+ * code over that of the user's own build.
+ */
+final class NeededSteps {
+
+    private static final Pattern PACKAGERS = Pattern.compile("(jar|war|ear|ejb|rar|shade|assembly|source|javadoc|dokka"
+            + "|resources|dependency|build-helper|bundle|bnd|moditect|plugin|proguard|appassembler|flatten):.*"
+            + "|spring-boot:(repackage|process-aot)|quarkus:build");
+    /** These goals are often bound before the tests, which can do with what the user's own build has published. */
+    private static final Pattern PUBLISHERS = Pattern.compile("install:install|(deploy|jib|release):.*"
+            + "|(docker|dockerfile|k8s|oc):(build|tag)|spring-boot:build-image.*|.*:(push|publish|upload).*");
+
+    private final List<MojoExecution> plan;
+    private final boolean hasIntegrationTests;
+    private final boolean needsPackage;
+
+    /** @param used whether a sibling or a scenario may use the module's package */
+    NeededSteps(List<MojoExecution> plan, boolean used) {
+        this.plan = plan;
+        this.hasIntegrationTests = plan.stream()
+                .anyMatch(step -> TestConfigurer.runsTests(step) && !phaseOf(step).equals("test"));
+        this.needsPackage = used || hasIntegrationTests;
+    }
+
+    /** The steps that are not needed, in the order of the plan. */
+    List<MojoExecution> others() {
+        return plan.stream().filter(step -> !isNeeded(step)).collect(Collectors.toList());
+    }
+
+    private boolean isNeeded(MojoExecution step) {
+        if (PUBLISHERS.matcher(nameOf(step)).matches()) {
+            return false;
+        }
+        if (TestConfigurer.runsTests(step)) {
+            return true;
+        }
+        // what the tests have needed must not be left running
+        boolean stops = step.getGoal().startsWith("stop");
+        boolean beforeTests = plan.subList(plan.indexOf(step), plan.size()).stream()
+                .anyMatch(later -> TestConfigurer.runsTests(later) && phaseOf(later).equals(phaseOf(step)));
+        switch (phaseOf(step)) {
+            case "test":
+                return beforeTests || stops;
+            case "prepare-package":
+            case "package":
+                return stops || (needsPackage && isPackager(step));
+            case "pre-integration-test":
+            case "post-integration-test":
+                return hasIntegrationTests;
+            case "integration-test":
+                return beforeTests || (stops && hasIntegrationTests);
+            case "verify":
+                return stops && hasIntegrationTests;
+            default:
+                return true;
+        }
+    }
+
+    /** Whether a step that is left out could have made something that tests or scenarios miss. */
+    boolean mayBeMissed(MojoExecution step) {
+        return PUBLISHERS.matcher(nameOf(step)).matches() || (needsPackage && phaseOf(step).endsWith("package"));
+    }
+
+    /** Maven names the steps of a packaging, such as {@code bundle} or {@code hpi}, after their goals. */
+    private static boolean isPackager(MojoExecution step) {
+        return step.getExecutionId().equals("default-" + step.getGoal())
+                || PACKAGERS.matcher(nameOf(step)).matches();
+    }
+
+    /** Such as {@code jar:jar}. */
+    static String nameOf(MojoExecution step) {
+        return step.getArtifactId().replaceAll("^maven-|(-maven)?-plugin$", "") + ":" + step.getGoal();
+    }
+
+    /** Empty for a goal on the command line. */
+    private static String phaseOf(MojoExecution step) {
+        return step.getLifecyclePhase() == null ? "" : step.getLifecyclePhase();
+    }
+}
