@@ -169,7 +169,8 @@ final class CompareInPlaceIT {
         shop.till("a", 99);
 
         assertThat(compare(0, Map.of(), "--shard", "1/2", "--json", "../1.json", "--", "verify").out())
-                .contains("All coverage checks have been met", "A coverage rule needs all the tests");
+                .contains("All coverage checks have been met");
+ assertThat(folder.resolve("1.json")).content().contains("A coverage rule needs all the tests");
         compare(0, Map.of(), "--shard", "2/2", "--json", "../2.json", "--", "verify");
 
         assertThat(takeRuns()).containsOnlyOnce("a counted in place", "b counted in place");

@@ -200,7 +200,9 @@ record MavenTool(Path folder, Path root, Cleanup cleanup) implements BuildTool {
 
     @Override
     public String errors(String output) {
-        return Maven.errors(output).limit(ERROR_LINES).collect(Collectors.joining(" "));
+        String joined = Maven.errors(output).limit(ERROR_LINES).collect(Collectors.joining("\n"));
+        // each line is an error of its own, unless the one before it announces it
+        return joined.replaceAll("(?<=[:.])\n", " ").replace("\n", "; ");
     }
 
     /** Surefire 2 only logs a crash if it is told to ignore test failures. The message starts by naming the folder of the reports. */

@@ -35,6 +35,16 @@ final class MavenToolTest {
     }
 
     @Test
+    void keepsTwoErrorsApart(@TempDir Path root) {
+        String output = "[ERROR] The POM has problems:\n[ERROR] x lacks a version\n[ERROR] y lacks a version\n";
+
+        try (Cleanup cleanup = new Cleanup()) {
+            assertThat(new MavenTool(root, root, cleanup).errors(output))
+                    .isEqualTo("The POM has problems: x lacks a version; y lacks a version");
+        }
+    }
+
+    @Test
     void keepsTheExtensionThatTheEnvironmentNames(@TempDir Path root) throws Exception {
         Map<String, String> jenkins = Map.of("JAVA_TOOL_OPTIONS", "-Dmaven.ext.class.path=\"my job/spy.jar\" -Dx=y");
         BuildExchange exchange = new BuildExchange(root);
