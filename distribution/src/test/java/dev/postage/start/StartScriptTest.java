@@ -10,9 +10,12 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -163,6 +166,27 @@ final class StartScriptTest {
         Path link = Files.createSymbolicLink(folder.resolve("link"), root.resolve("postage"));
         ended(start(link, Map.of()), 3);
         assertThat(calls()).contains("java argument in " + folder);
+    }
+
+    @Test
+    void changesNoneOfTheUsersVariables() throws Exception {
+        script("java", "#!/bin/sh\nexec env >seen");
+        String scripts =
+                Files.readString(root.resolve("postage")) + Files.readString(Path.of("src/main/release/postage"));
+        Map<String, String> variables = new HashMap<>();
+        Matcher assignment = Pattern.compile("\\b(?:postage_)?([a-z_]+)=").matcher(scripts);
+        while (assignment.find()) {
+            variables.put(assignment.group(1), "users-own");
+        }
+
+        Path link = Files.createSymbolicLink(folder.resolve("link"), root.resolve("postage"));
+        ended(start(link, variables), 0);
+
+        assertThat(Files.readAllLines(folder.resolve("seen")))
+                .filteredOn(line -> line.endsWith("=users-own"))
+                .containsExactlyInAnyOrderElementsOf(variables.keySet().stream()
+                        .map(name -> name + "=users-own")
+                        .toList());
     }
 
     @Test
