@@ -112,12 +112,29 @@ runs:
       env:
         CHECKOUT: ${{ github.action_path }}
         NAME: ${{ inputs.name }}${{ inputs.shard }}
+        DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
       run: |
         [ -z "${POSTAGE_CACHE:-}" ] || exit 0
         # another Postage or JDK could use none of the files, so it starts with an empty cache
         sum=$({ echo "$NAME"; cat "$CHECKOUT/distribution/target/postage.jar" "${JAVA_HOME:-}/release" 2>/dev/null || true; } | cksum)
-        printf 'folder=%s\nprefix=%s\n' "$RUNNER_TEMP/postage-cache-${sum%% *}" "postage-$RUNNER_OS-${sum%% *}-" >>"$GITHUB_OUTPUT"
-    - name: Restore the cache
+        # GitHub prefers any match in the job's own branch, however old, so each branch has its own keys
+        prefix() { echo "postage-$RUNNER_OS-${sum%% *}-$(cksum <<<"$1" | cut -d ' ' -f 1)-"; }
+        printf 'folder=%s\nprefix=%s\n' "$RUNNER_TEMP/postage-cache-${sum%% *}" "$(prefix "$GITHUB_REF")" >>"$GITHUB_OUTPUT"
+        target=refs/heads/${GITHUB_BASE_REF:-$DEFAULT_BRANCH}
+        [ "$target" != "$GITHUB_REF" ] || exit 0
+        printf 'target-prefix=%s\ndefault-prefix=%s\n' "$(prefix "$target")" "$(prefix "refs/heads/$DEFAULT_BRANCH")" >>"$GITHUB_OUTPUT"
+    - name: Restore the target branch's cache
+      id: restore-target
+      continue-on-error: true
+      if: steps.cache.outputs.target-prefix != ''
+      uses: actions/cache/restore@v6
+      with:
+        path: ${{ steps.cache.outputs.folder }}
+        key: ${{ steps.cache.outputs.target-prefix }}
+        restore-keys: |
+          ${{ steps.cache.outputs.target-prefix }}
+          ${{ steps.cache.outputs.default-prefix }}
+    - name: Add this branch's cache
       id: restore
       continue-on-error: true
       if: steps.cache.outputs.folder != ''
@@ -147,81 +164,88 @@ runs:
       id: measure
       shell: bash
       working-directory: ${{ inputs.working-directory }}
+      # Every variable here and in the script is local or has Postage's prefix, or it would replace one of the user's in the build.
       env:
-        CHECKOUT: ${{ github.action_path }}
-        RUN: ${{ inputs.run }}
-        IN_PLACE: ${{ inputs.in-place }}
-        BROKEN: ${{ steps.build.outputs.broken }}
-        SHARD: ${{ inputs.shard }}
-        REQUIRE_SHARDS: ${{ inputs.require-shards }}
-        CACHE: ${{ steps.cache.outputs.folder }}
-        NAME: ${{ inputs.name }}
+        POSTAGE_ACTION_CHECKOUT: ${{ github.action_path }}
+        POSTAGE_ACTION_RUN: ${{ inputs.run }}
+        POSTAGE_ACTION_IN_PLACE: ${{ inputs.in-place }}
+        POSTAGE_ACTION_BROKEN: ${{ steps.build.outputs.broken }}
+        POSTAGE_ACTION_SHARD: ${{ inputs.shard }}
+        POSTAGE_ACTION_REQUIRE_SHARDS: ${{ inputs.require-shards }}
+        POSTAGE_ACTION_CACHE: ${{ steps.cache.outputs.folder }}
+        POSTAGE_ACTION_NAME: ${{ inputs.name }}
       run: |
-        [ -z "${CACHE:-}" ] || export POSTAGE_CACHE=$CACHE
+        [ -z "${POSTAGE_ACTION_CACHE:-}" ] || export POSTAGE_CACHE=$POSTAGE_ACTION_CACHE
         # the project's build must not see these, or they could become part of a cache key
-        export -n CHECKOUT RUN IN_PLACE BROKEN CACHE NAME SHARD REQUIRE_SHARDS
-        results=$RUNNER_TEMP/$NAME
-        mkdir -p "$results"
+        export -n "${!POSTAGE_ACTION_@}"
+        postage_results=$RUNNER_TEMP/$POSTAGE_ACTION_NAME
+        postage_page=(-o "$postage_results/report.html" --junit-xml "$postage_results/tests.xml")
+        mkdir -p "$postage_results"
         # an earlier step with this name may have passed
-        rm -f "$results"/{result.json,report.html,comment.md,body.md,tests.xml}
-        words=()
-        while IFS= read -r word; do [ -z "${word// /}" ] || words+=("$word"); done <<<"$RUN"
-        [ "${IN_PLACE:-false}" = false ] || words=("${words[0]}" --in-place "${words[@]:1}")
-        if [ -n "${SHARD:-}" ]; then
-          words=("${words[0]}" --shard "$SHARD" "${words[@]:1}")
-          # the merge writes one summary for all
-          export GITHUB_STEP_SUMMARY=''
-        elif [ "${words[0]}" = merge ]; then
-          given=${#words[@]}
-          # a single artifact gets no folder of its own
-          for file in "$results-shards"/{,*/}result.json; do [ ! -f "$file" ] || words+=("$file"); done
-          if [ "${REQUIRE_SHARDS:-false}" != false ] && [ "${#words[@]}" -eq "$given" ]; then
-            echo "::error::No shard's result has arrived. Look for a failed build in the shards' logs, and check that their 'name' is the same as this job's."
-            echo exit-code=2 >>"$GITHUB_OUTPUT"
-            exit 0
+        rm -f "$postage_results"/{result.json,report.html,comment.md,body.md,tests.xml}
+        postage_choose_command() {
+          local words=() word given file files end command
+          while IFS= read -r word; do [ -z "${word// /}" ] || words+=("$word"); done <<<"$POSTAGE_ACTION_RUN"
+          [ "${POSTAGE_ACTION_IN_PLACE:-false}" = false ] || words=("${words[0]}" --in-place "${words[@]:1}")
+          if [ -n "${POSTAGE_ACTION_SHARD:-}" ]; then
+            words=("${words[0]}" --shard "$POSTAGE_ACTION_SHARD" "${words[@]:1}")
+          elif [ "${words[0]}" = merge ]; then
+            given=${#words[@]}
+            # a single artifact gets no folder of its own
+            for file in "$postage_results-shards"/{,*/}result.json; do [ ! -f "$file" ] || words+=("$file"); done
+            if [ "${POSTAGE_ACTION_REQUIRE_SHARDS:-false}" != false ] && [ "${#words[@]}" -eq "$given" ]; then
+              echo "::error::No shard's result has arrived. Look for a failed build in the shards' logs, and check that their 'name' is the same as this job's."
+              echo exit-code=2 >>"$GITHUB_OUTPUT"
+              exit 0
+            fi
           fi
-        fi
-        files=(--json "$results/result.json" --markdown "$results/comment.md")
-        page=(-o "$results/report.html" --junit-xml "$results/tests.xml")
-        # reading a large result again takes seconds, but a command can write only one page
-        for ((end = 1; end < ${#words[@]}; end++)); do [ "${words[end]}" != -- ] || break; done
-        [[ ! ${words[0]} =~ ^(compare|merge)$ || -n ${SHARD:-} || ${words[*]:0:end} =~ \ (-o|--output|--junit-xml) ]] || files+=("${page[@]}")
-        command=("$CHECKOUT/postage" "${words[0]}" "${files[@]}" "${words[@]:1}")
-        if [ -n "${BROKEN:-}" ]; then
-          echo "::error::Postage could not be built or started, so your build runs without it. The reason is earlier in this log."
-          if [ -f pom.xml ]; then command=(./mvnw mvn); else command=(./gradlew gradle); fi
-          if [ -f "${command[0]}" ]; then command=(bash "${command[0]}"); else command=("${command[1]}"); fi
-          if ((end + 1 < ${#words[@]})); then command+=("${words[@]:end+1}"); else command+=(test); fi
-        fi
-        code=0
+          files=(--json "$postage_results/result.json" --markdown "$postage_results/comment.md")
+          # reading a large result again takes seconds, but a command can write only one page
+          for ((end = 1; end < ${#words[@]}; end++)); do [ "${words[end]}" != -- ] || break; done
+          [[ ! ${words[0]} =~ ^(compare|merge)$ || -n ${POSTAGE_ACTION_SHARD:-} || ${words[*]:0:end} =~ \ (-o|--output|--junit-xml) ]] ||
+            files+=("${postage_page[@]}")
+          command=("$POSTAGE_ACTION_CHECKOUT/postage" "${words[0]}" "${files[@]}" "${words[@]:1}")
+          if [ -n "${POSTAGE_ACTION_BROKEN:-}" ]; then
+            echo "::error::Postage could not be built or started, so your build runs without it. The reason is earlier in this log."
+            if [ -f pom.xml ]; then command=(./mvnw mvn); else command=(./gradlew gradle); fi
+            if [ -f "${command[0]}" ]; then command=(bash "${command[0]}"); else command=("${command[1]}"); fi
+            if ((end + 1 < ${#words[@]})); then command+=("${words[@]:end+1}"); else command+=(test); fi
+          fi
+          postage_command=("${command[@]}")
+        }
+        postage_choose_command
         # without job control, the project's tests would inherit an ignored SIGINT
         set -m
-        "${command[@]}" </dev/null &
+        "${postage_command[@]}" </dev/null &
         set +m
-        postage=$!
+        postage_process=$!
+        postage_code=0
         # a job that is cancelled or times out signals only this shell, and Postage should report what it has
-        trap 'kill "$postage" 2>/dev/null && wait "$postage" || true' INT TERM
-        wait "$postage" || code=$?
+        trap 'kill "$postage_process" 2>/dev/null && wait "$postage_process" || true' INT TERM
+        wait "$postage_process" || postage_code=$?
         trap - INT TERM
-        [ -z "${BROKEN:-}" ] || code=$((code == 0 ? 4 : 1))
+        [ -z "${POSTAGE_ACTION_BROKEN:-}" ] || postage_code=$((postage_code == 0 ? 4 : 1))
         # an upload without files would leave the artifact of an earlier attempt in place
-        echo "$code" >"$results/exit-code"
-        if [ -f "$results/result.json" ] && [ ! -f "$results/tests.xml" ] && [ -z "${SHARD:-}" ]; then
-          [[ $RUN != *--no-source* ]] || page+=(--no-source)
+        echo "$postage_code" >"$postage_results/exit-code"
+        if [ -f "$postage_results/result.json" ] && [ ! -f "$postage_results/tests.xml" ] && [ -z "${POSTAGE_ACTION_SHARD:-}" ]; then
+          [[ $POSTAGE_ACTION_RUN != *--no-source* ]] || postage_page+=(--no-source)
           # the command above has already written the job summary and the annotations
-          GITHUB_STEP_SUMMARY='' "$CHECKOUT/postage" merge "$results/result.json" --quiet "${page[@]}" || true
+          GITHUB_STEP_SUMMARY='' "$POSTAGE_ACTION_CHECKOUT/postage" merge "$postage_results/result.json" --quiet "${postage_page[@]}" || true
         fi
-        printf 'exit-code=%s\nresults=%s\n' "$code" "$results" >>"$GITHUB_OUTPUT"
-        if [ -d "${CACHE:-}" ]; then
+        printf 'exit-code=%s\nresults=%s\n' "$postage_code" "$postage_results" >>"$GITHUB_OUTPUT"
+        if [ -d "${POSTAGE_ACTION_CACHE:-}" ]; then
           # no later job can use the kept reports, which would make every job save the cache again
-          rm -rf "$CACHE/reports"
+          rm -rf "$POSTAGE_ACTION_CACHE/reports"
           # a saved cache cannot be replaced, so its key names its content
-          sum=$(cd "$CACHE" && find . -type f -exec cksum {} + | sort | cksum) || exit 0
-          echo "cache-content=${sum%% *}" >>"$GITHUB_OUTPUT"
+          postage_sum=$(cd "$POSTAGE_ACTION_CACHE" && find . -type f -exec cksum {} + | sort | cksum) || exit 0
+          echo "cache-content=${postage_sum%% *}" >>"$GITHUB_OUTPUT"
         fi
     - name: Save the cache
       continue-on-error: true
-      if: steps.measure.outputs.cache-content != '' && steps.restore.outputs.cache-matched-key != format('{0}{1}', steps.cache.outputs.prefix, steps.measure.outputs.cache-content)
+      if: >-
+        steps.measure.outputs.cache-content != ''
+        && !endsWith(steps.restore.outputs.cache-matched-key, format('-{0}', steps.measure.outputs.cache-content))
+        && !endsWith(steps.restore-target.outputs.cache-matched-key, format('-{0}', steps.measure.outputs.cache-content))
       uses: actions/cache/save@v6
       with:
         path: ${{ steps.cache.outputs.folder }}
@@ -250,7 +274,9 @@ runs:
       if: always() && inputs.comment == 'true' && inputs.shard == '' && github.event_name == 'pull_request'
       shell: bash
       env:
+        # gh reads the first for github.com and ghe.com, and the second for GitHub Enterprise Server
         GH_TOKEN: ${{ github.token }}
+        GH_ENTERPRISE_TOKEN: ${{ github.token }}
         REPOSITORY: ${{ github.repository }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
         RESULTS: ${{ steps.measure.outputs.results }}
@@ -279,6 +305,7 @@ runs:
           header+=("**$problem${CODE:+ (exit code $CODE)}.**" "See [the job's log](${LOG:-}) for the error." "")
         fi
         { printf '%s\n' "${header[@]}"; [ ! -f "$report" ] || cat "$report"; } >"$body"
+        export GH_HOST=${GITHUB_SERVER_URL#*://}
         comments=repos/$REPOSITORY/issues/$PULL_REQUEST/comments
         # anyone can write the marker, so the author has to be the account of the job's token
         own='.[] | select(.user.login == "github-actions[bot]" and (.body // "" | startswith(env.MARKER))) | .id'

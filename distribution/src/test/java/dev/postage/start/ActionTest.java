@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the shell steps of {@code action.yml} against scripts that stand in for {@code gh} and {@code postage}. */
 final class ActionTest {
     private static final String BOT = "github-actions[bot]";
+    private static final String PREFIX = "POSTAGE_ACTION_";
     private static final Map<String, String> SECOND_OF_MATRIX = Map.of("JOB", "cost-1", "MATRIX", "java: 21");
 
     private static final String GH = """
@@ -135,7 +136,7 @@ final class ActionTest {
     void keepsTheVerdictIfTheCacheCannotBeRead() throws Exception {
         script("postage", POSTAGE);
         script("cksum", "#!/bin/sh\nexit 1");
-        assertThat(output("Measure", Map.of("RUN", "bench-code", "CACHE", "cache", "CLASSES", "classes")))
+        assertThat(measure(Map.of("RUN", "bench-code", "CACHE", "cache", "CLASSES", "classes")))
                 .containsEntry("exit-code", "0")
                 .doesNotContainKey("cache-content");
     }
@@ -174,13 +175,12 @@ final class ActionTest {
     }
 
     @Test
-    void aShardLeavesTheSummaryToTheMerge() throws Exception {
+    void passesTheShardToPostageAndWritesNoPage() throws Exception {
         script("postage", POSTAGE + "echo \"$*\" >arguments");
 
-        output("Measure", Map.of("RUN", "compare\n--\n-Pfast", "SHARD", "2/8", "GITHUB_STEP_SUMMARY", "summary"));
+        measure(Map.of("RUN", "compare\n--\n-Pfast", "SHARD", "2/8"));
 
         assertThat(folder.resolve("arguments")).content().endsWith("comment.md --shard 2/8 -- -Pfast\n");
-        assertThat(folder.resolve("summary")).doesNotExist();
     }
 
     @Test
@@ -188,8 +188,7 @@ final class ActionTest {
         script("postage", "#!/bin/sh\necho \"$*\" >arguments; exit 2");
         run("mkdir -p results-shards/{a,b}; touch results-shards/{a,b}/result.json", Map.of());
 
-        assertThat(output("Measure", Map.of("RUN", "merge", "REQUIRE_SHARDS", "true")))
-                .containsEntry("exit-code", "2");
+        assertThat(measure(Map.of("RUN", "merge", "REQUIRE_SHARDS", "true"))).containsEntry("exit-code", "2");
         assertThat(folder.resolve("arguments"))
                 .content()
                 .endsWith("tests.xml ./results-shards/a/result.json ./results-shards/b/result.json\n");
@@ -199,15 +198,7 @@ final class ActionTest {
     void anotherFileDoesNotMakeUpForRequiredShards() throws Exception {
         script("postage", POSTAGE);
 
-        run(
-                "exec >log\n" + step("Measure"),
-                Map.of(
-                        "CHECKOUT", ".",
-                        "RUN", "merge\nother.json",
-                        "REQUIRE_SHARDS", "true",
-                        "NAME", "results",
-                        "RUNNER_TEMP", ".",
-                        "GITHUB_OUTPUT", "output"));
+        measure(Map.of("RUN", "merge\nother.json", "REQUIRE_SHARDS", "true"));
 
         assertThat(folder.resolve("log")).content().startsWith("::error::No shard's result has arrived");
         assertThat(folder.resolve("output")).hasContent("exit-code=2");
@@ -217,22 +208,14 @@ final class ActionTest {
     void mergesOtherFilesIfNoShardsAreRequired() throws Exception {
         script("postage", POSTAGE);
 
-        assertThat(output("Measure", Map.of("RUN", "merge\nother.json", "REQUIRE_SHARDS", "false")))
+        assertThat(measure(Map.of("RUN", "merge\nother.json", "REQUIRE_SHARDS", "false")))
                 .containsEntry("exit-code", "0");
     }
 
     @Test
     void writesTheJobSummaryOnce() throws Exception {
         script("postage", POSTAGE);
-        runStep(
-                "Measure",
-                Map.of(
-                        "CHECKOUT", ".",
-                        "RUN", "bench-code",
-                        "NAME", "results",
-                        "RUNNER_TEMP", ".",
-                        "GITHUB_OUTPUT", "output",
-                        "GITHUB_STEP_SUMMARY", "summary"));
+        measure(Map.of("RUN", "bench-code", "GITHUB_STEP_SUMMARY", "summary"));
         assertThat(folder.resolve("calls")).hasContent("bench-code\nmerge");
         assertThat(folder.resolve("summary")).hasContent("bench-code");
     }
@@ -249,7 +232,7 @@ final class ActionTest {
     void readsTheResultAgainOnlyIfTheCommandCannotWriteItsPage(String words, String calls) throws Exception {
         script("postage", POSTAGE);
 
-        output("Measure", Map.of("RUN", words.replace(' ', '\n')));
+        measure(Map.of("RUN", words.replace(' ', '\n')));
 
         assertThat(folder.resolve("calls")).hasContent(calls.replace(' ', '\n'));
         assertThat(folder.resolve("results").toFile().list()).contains("result.json", "report.html", "tests.xml");
@@ -258,9 +241,9 @@ final class ActionTest {
     @ParameterizedTest
     @CsvSource({"true, tests.xml --in-place main -- verify", "false, tests.xml main -- verify"})
     void passesInPlaceToPostageAndNotToTheBuild(String inPlace, String arguments) throws Exception {
-        script("postage", POSTAGE + "echo \"$*$IN_PLACE\" >arguments");
+        script("postage", POSTAGE + "echo \"$*\" >arguments");
 
-        output("Measure", Map.of("RUN", "compare\nmain\n--\nverify", "IN_PLACE", inPlace));
+        measure(Map.of("RUN", "compare\nmain\n--\nverify", "IN_PLACE", inPlace));
 
         assertThat(folder.resolve("arguments")).content().endsWith(arguments + "\n");
     }
@@ -280,9 +263,7 @@ final class ActionTest {
         script(tool, "#!/bin/sh\necho \"$*\" >arguments; exit " + buildCode);
         String broken = output("Build Postage", Map.of("IN_PLACE", "true")).getProperty("broken");
 
-        Properties result = outputOf(
-                "exec >log\n" + step("Measure"),
-                Map.of("RUN", words.replace(' ', '\n'), "IN_PLACE", "true", "BROKEN", broken));
+        Properties result = measure(Map.of("RUN", words.replace(' ', '\n'), "IN_PLACE", "true", "BROKEN", broken));
 
         assertThat(result).containsEntry("exit-code", exitCode);
         assertThat(folder.resolve("arguments")).hasContent(arguments);
@@ -361,7 +342,7 @@ final class ActionTest {
     void writesThePageWithoutSourceIfTheCommandHasNone() throws Exception {
         script("postage", POSTAGE.replace("echo \"$1\" >>calls", "echo \"$*\" >>calls"));
 
-        output("Measure", Map.of("RUN", "compare\n--no-source\n-o\nown.html"));
+        measure(Map.of("RUN", "compare\n--no-source\n-o\nown.html"));
 
         assertThat(Files.readAllLines(folder.resolve("calls")))
                 .hasSize(2)
@@ -376,7 +357,7 @@ final class ActionTest {
             Files.createFile(results.resolve(name));
         }
 
-        assertThat(output("Measure", Map.of("RUN", "compare"))).containsEntry("exit-code", "2");
+        assertThat(measure(Map.of("RUN", "compare"))).containsEntry("exit-code", "2");
         assertThat(results.toFile().list()).containsExactly("exit-code");
     }
 
@@ -389,7 +370,7 @@ final class ActionTest {
                 for i in {1..100}; do sleep 0.1; done
                 """);
 
-        assertThat(output("Measure", Map.of("RUN", "compare"))).containsEntry("exit-code", "143");
+        assertThat(measure(Map.of("RUN", "compare"))).containsEntry("exit-code", "143");
         assertThat(folder.resolve("results/comment.md")).hasContent("so far");
     }
 
@@ -404,7 +385,7 @@ final class ActionTest {
     }
 
     private String cacheContentAfter(String classes) throws Exception {
-        return output("Measure", Map.of("RUN", "bench-code", "CACHE", "cache", "CLASSES", classes))
+        return measure(Map.of("RUN", "bench-code", "CACHE", "cache", "CLASSES", classes))
                 .getProperty("cache-content");
     }
 
@@ -415,11 +396,19 @@ final class ActionTest {
         Files.writeString(jar, "one");
         Properties first = output("Name the cache", Map.of());
 
-        assertThat(first.getProperty("prefix")).matches("postage-Linux-[0-9]+-");
+        assertThat(first.getProperty("prefix")).matches("postage-Linux-[0-9]+-[0-9]+-");
         assertThat(output("Name the cache", Map.of())).isEqualTo(first);
         Files.writeString(jar, "another");
         assertThat(output("Name the cache", Map.of()).get("prefix")).isNotEqualTo(first.get("prefix"));
         assertThat(output("Name the cache", Map.of("POSTAGE_CACHE", "mine"))).isEmpty();
+    }
+
+    /** Runs that step, and leaves what it prints in the file {@code log}. Its own variables are named without their prefix. */
+    private Properties measure(Map<String, String> variables) throws Exception {
+        Map<String, String> all = new HashMap<>(Map.of(PREFIX + "CHECKOUT", ".", PREFIX + "NAME", "results"));
+        String script = step("Measure");
+        variables.forEach((name, value) -> all.put(script.contains(PREFIX + name) ? PREFIX + name : name, value));
+        return outputOf("exec >log\n" + script, all);
     }
 
     private Properties output(String step, Map<String, String> variables) throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.cli.TestConsole;
+import dev.postage.report.cli.session.DocumentWriter;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.git.Commit;
 import dev.postage.report.compare.git.GitShell;
@@ -81,6 +82,18 @@ final class ShardJobsTest {
                 .isEqualTo(2);
         assertThat(console.err()).contains("shard 2/2 is missing");
         assertThat(console.execute("merge", "../shard-2.json")).isEqualTo(1);
+    }
+
+    @Test
+    void aShardLeavesTheJobSummaryToTheMerge() throws Exception {
+        TestConsole job = new TestConsole(folder, Map.of("GITHUB_STEP_SUMMARY", "summary.md"));
+        ReportDocument shard = ReportDocument.read(Files.readString(folder.resolve("shard-1.json")));
+
+        new DocumentWriter(job.console(), false).writeFiles(shard);
+        assertThat(folder.resolve("summary.md")).doesNotExist();
+
+        job.execute("merge", "shard-1.json", "shard-2.json");
+        assertThat(folder.resolve("summary.md")).isNotEmptyFile();
     }
 
     /** Merges the pull request, runs a script, and describes the comparison as a shard would. */

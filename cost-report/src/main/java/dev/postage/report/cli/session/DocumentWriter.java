@@ -2,6 +2,7 @@ package dev.postage.report.cli.session;
 
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.ReportStreams;
+import dev.postage.report.document.ShardResult;
 import dev.postage.report.document.format.BenchmarkJson;
 import dev.postage.report.document.format.CodeQualityJson;
 import dev.postage.report.document.format.CostChart;
@@ -198,7 +199,10 @@ public final class DocumentWriter {
     private void writeFiles(ReportDocument document, Map<String, ReportDocument> parts, String comment)
             throws IOException {
         String markdown = LocalPaths.removeFrom(comment, localFolders(), document);
-        new JobSummary(console).add(markdown);
+        // the merge writes one summary for all shards
+        if (ShardResult.in(document).isEmpty()) {
+            new JobSummary(console).add(markdown);
+        }
         for (Format format : files.keySet()) {
             if (format == Format.JSON && !isOnStandardOutput(format)) {
                 OutputFile.write(
