@@ -13,6 +13,7 @@ import dev.postage.report.document.layout.Text;
 import dev.postage.report.document.layout.Tone;
 import dev.postage.report.document.section.comparison.FindingView;
 import dev.postage.report.document.section.suite.SuiteFailures;
+import dev.postage.report.document.section.suite.SuiteSummary;
 import dev.postage.report.document.text.CauseFormatter;
 import dev.postage.report.document.text.GrowthFormatter;
 import dev.postage.report.document.text.Headline;
@@ -22,6 +23,7 @@ import dev.postage.report.document.text.TimeNotes;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.accept.Acceptance;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -51,7 +53,7 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
 
     private Text pass() {
         if (hasNoLimits()) {
-            return Text.of("What your code costs");
+            return Text.of("Counted " + countedRows() + ", but checked nothing against a limit");
         }
         if (report.scenarios().isEmpty()
                 && report.suites().isEmpty()
@@ -69,6 +71,17 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                         clause -> Text.of("Passed, but ").then(clause).in(Tone.WARNING)))
                 .or(() -> accepted().map(PlainPass::passed))
                 .orElseGet(new PlainPass(report, coverage)::verdict);
+    }
+
+    private String countedRows() {
+        List<String> parts = new ArrayList<>();
+        if (!report.scenarios().isEmpty()) {
+            parts.add(PlainText.counted(report.scenarios().size(), "scenario"));
+        }
+        if (!report.suites().isEmpty()) {
+            parts.add(SuiteSummary.subject(report.suites()));
+        }
+        return PlainText.enumerated(parts);
     }
 
     /** The clause on growth that breaks no limit, but that the author should look at. */

@@ -46,7 +46,8 @@ public final class SuiteSummary {
                 + verdict(suites);
     }
 
-    private static String subject(List<TestSuite> suites) {
+    /** For example {@code 5 tests and 1 set-up method}. */
+    public static String subject(List<TestSuite> suites) {
         return CauseFormatter.counted(
                 suites.stream().flatMap(suite -> suite.tests().stream()).map(TestSuite.Test::kind));
     }
