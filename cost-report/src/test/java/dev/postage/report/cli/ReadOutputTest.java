@@ -69,6 +69,7 @@ final class ReadOutputTest extends ReadCommandFixture {
 
         run(0, "merge", "loops.json", "good.json");
         assertThat(run(0, "merge", "a=good.json", "b=good.json").out())
+                .startsWith("Counted 8 tests, but checked nothing against a limit.\n")
                 .containsPattern("\na +4  counted, with no limit to check\nb +4  counted, with no limit to check\n")
                 .doesNotContain("CartTest.adds");
         String table = run(

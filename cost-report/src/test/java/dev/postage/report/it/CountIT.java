@@ -48,7 +48,8 @@ final class CountIT {
         assertThat(scenario.at("/runs")).hasSize(3);
         assertThat(scenario.at("/runs/1/deliveries").asLong()).isEqualTo(100);
         assertThat(run.err())
-                .startsWith("What one message costs, averaged over 100 messages")
+                .startsWith("Counted 1 scenario, but checked nothing against a limit.\n\n")
+                .contains("What one message costs, averaged over 100 messages")
                 .containsPattern("\n(dev[.\\w]+\\.)?Messages +[0-9]")
                 .doesNotContain("handled");
     }

@@ -47,7 +47,8 @@ final class UnitIT {
         assertThat(count("-XX:+UseParallelGC", "--save-baseline", "main")
                         .ends(0)
                         .out())
-                .startsWith("What one message costs, averaged over 4 messages (unit: instructions)\n");
+                .startsWith("Counted 1 scenario, but checked nothing against a limit.\n\n")
+                .contains("What one message costs, averaged over 4 messages (unit: instructions)\n");
         assertRanWith("fast", "instructions");
         String[] judged = {"--baseline", "main", "--limit", "*:instructions<=1000000", "--verbose"};
         CommandLineRun run = count(WITH_C2, judged).ends(4);

@@ -173,7 +173,6 @@ public final class TerminalReport {
                 && report.suites().isEmpty();
     }
 
-    /** Costs without limits have no verdict, and start with their table. */
     private static Content opening(Page page) {
         Content lines = new Content();
         Text line = page.verdict().then(".");
@@ -184,7 +183,7 @@ public final class TerminalReport {
             }
             line = fits ? line.then(" " + part) : Text.of(part);
         }
-        return page.verdict().tone() == Tone.PLAIN ? new Content() : lines.add(new Block.Paragraph(line));
+        return lines.add(new Block.Paragraph(line));
     }
 
     private static Content ending(Page page, List<String> hint) {

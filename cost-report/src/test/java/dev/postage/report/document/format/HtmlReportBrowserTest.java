@@ -62,7 +62,7 @@ final class HtmlReportBrowserTest {
                         SampleSource.report(false), List.of(), Optional.of(name -> List.of(SampleSource.FILE))));
         try (Chromium browser = Chromium.start();
                 Tab tab = browser.open(page.toUri(), 1400, 900)) {
-            assertThat(tab.text("h1")).isEqualTo("What your code costs");
+            assertThat(tab.text("h1")).isEqualTo("Counted 1 scenario, but checked nothing against a limit");
             for (int width : new int[] {1400, 390}) {
                 tab.resize(width, 900);
                 assertThat(tab.evaluate(FIRST_SCREEN).asText())

@@ -30,7 +30,8 @@ final class HtmlReportTest {
                 .contains("<h1>Failed: <code>raw</code> and 2 others break their limits</h1>")
                 .contains("5 scenarios: 2 pass (improved: 1), 3 fail");
         assertThat(page(SampleReports.loops())).contains("<h1>Passed: no limit is broken</h1>", "measure with --lines");
-        assertThat(HtmlReport.render(SampleSource.report(false), List.of())).contains("<h1>What your code costs</h1>");
+        assertThat(HtmlReport.render(SampleSource.report(false), List.of()))
+                .contains("<h1>Counted 1 scenario, but checked nothing against a limit</h1>");
         assertThat(page(new Report(List.of(), false))).contains("<h1>Nothing was measured</h1>");
     }
 
