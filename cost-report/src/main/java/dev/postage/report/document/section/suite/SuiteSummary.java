@@ -47,7 +47,8 @@ public final class SuiteSummary {
                 + verdict(suites);
     }
 
-    private static String subject(List<TestSuite> suites) {
+    /** For example {@code 5 tests and 1 set-up method}, or {@code 2 tests (9 runs)}. */
+    public static String subject(List<TestSuite> suites) {
         List<TestSuite.Test> rows = suites.stream().flatMap(suite -> suite.tests().stream()).toList();
         String counted = CauseFormatter.counted(rows.stream().map(TestSuite.Test::kind));
         if (!rows.stream().allMatch(row -> row.kind() == RowKind.TEST)) {
