@@ -125,21 +125,28 @@ final class CompareInPlaceIT {
                         <target><copy file="target/a-1.jar" tofile="%s/copied.jar" overwrite="true"/></target>
                         """.formatted(server)),
                 plugin("shade", "3.6.0", "package", "shade", "<outputFile>%s/shaded.jar</outputFile>".formatted(server)),
+                plugin("dependency", "3.8.1", "package", "copy", """
+                        <artifactItems><artifactItem>
+                          <groupId>com.acme</groupId><artifactId>a</artifactId><version>1</version>
+                          <overWrite>true</overWrite><outputDirectory>%s</outputDirectory>
+                        </artifactItem></artifactItems>
+                        """.formatted(server)),
                 plugin("failsafe", "3.5.4", "integration-test", "integration-test", ""));
-        shop.test("a", "test", "TillIT", "Till.add(); org.junit.Assert.assertTrue(new java.io.File(\"target/a-1.jar\").exists());");
+        shop.test("a", "test", "TillIT", """
+                org.junit.Assert.assertTrue(new java.io.File("target/a-1.jar").exists());
+                try (var job = new java.io.FileWriter(System.getenv("GITHUB_ENV"), true)) { job.write("TESTED=yes"); }
+                """);
         shop.commit();
         shop.till("a", 99);
 
         CommandLineRun run = compare(
-                0,
-                Map.of(),
-                "--",
-                "-Dmaven.install.skip",
+                0, Map.of("GITHUB_ENV", folder.resolve("job").toString()), "--", "-Dmaven.install.skip",
                 "-DaltDeploymentRepository=own::default::" + repository.toUri());
 
         assertThat(run.out()).contains("3 pass");
+        assertThat(folder.resolve("job")).hasContent("TESTED=yes");
         byte[] built = Files.readAllBytes(folder.resolve("shop/a/target/classes/a/Till.class"));
-        for (Path jar : List.of(server.resolve("copied.jar"), server.resolve("shaded.jar"), repository.resolve("com/acme/a/1/a-1.jar"))) {
+        for (Path jar : List.of(server.resolve("copied.jar"), server.resolve("shaded.jar"), server.resolve("a-1.jar"), repository.resolve("com/acme/a/1/a-1.jar"))) {
             try (ZipFile published = new ZipFile(jar.toFile())) {
                 assertThat(published.getInputStream(published.getEntry("a/Till.class"))).as("%s", jar).hasBinaryContent(built);
             }

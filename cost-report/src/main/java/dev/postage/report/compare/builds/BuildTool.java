@@ -1,5 +1,6 @@
 package dev.postage.report.compare.builds;
 
+import java.nio.file.Files;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.tools.ExternalTool;
@@ -68,6 +69,12 @@ interface BuildTool {
         Map<String, String> variables = new HashMap<>();
         variables.put(BuildExchange.VARIABLE, exchange.folder().toString());
         exchange.values("locale").forEach(locale -> variables.put("LC_ALL", locale));
+        // what a build writes to these files reaches the job's summary and its later steps
+        for (String name : List.of("GITHUB_STEP_SUMMARY", "GITHUB_ENV", "GITHUB_OUTPUT", "GITHUB_PATH")) {
+            if (System.getenv(name) != null) {
+                variables.put(name, Files.writeString(exchange.folder().resolve(name), "").toString());
+            }
+        }
         if (!exchange.isSet("plain")) {
             variables.put(
                     options,

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.extension;
 
+import java.util.List;
 import java.util.Arrays;
 import java.io.File;
 import java.io.IOException;
@@ -41,6 +42,13 @@ final class ModuleReporter {
             if (isPath && isOutside(output.toString())) {
                 File inside = new File(module.getBuild().getDirectory(), new File(output.toString()).getName());
                 parameters.set(name, output instanceof File ? inside : inside.getPath());
+            }
+        }
+        // each artifact that the dependency plugin copies may have a folder of its own
+        Object items = parameters.value("artifactItems").orElse(null);
+        if (items instanceof List) {
+            for (Object item : (List<?>) items) {
+                keepOutputInCheckout(new Parameters(item));
             }
         }
     }
