@@ -3,6 +3,7 @@ package dev.postage.report.compare.builds;
 import dev.postage.report.compare.tools.FileTree;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.loops.DataMappings;
+import dev.postage.report.files.ResourceFile;
 import dev.postage.report.files.libraries.Jar;
 import java.io.File;
 import java.io.IOException;
@@ -168,11 +169,11 @@ public record BuildResult(
 
     /** The same for the main resources of all modules. */
     public DataMappings mappings() throws IOException {
-        List<String> texts = new ArrayList<>();
+        List<ResourceFile> files = new ArrayList<>();
         for (BuiltModule module : modules) {
-            texts.addAll(module.folders().dataMappings());
+            files.addAll(module.folders().dataMappings());
         }
-        return DataMappings.in(texts);
+        return DataMappings.in(files);
     }
 
     /** Whether a JVM has reserved a counts file, and never finished it. */

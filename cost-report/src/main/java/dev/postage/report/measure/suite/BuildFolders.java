@@ -9,6 +9,7 @@ import dev.postage.report.cost.code.classes.ProjectDigester;
 import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.cost.code.tests.TestCode;
 import dev.postage.report.cost.code.tests.TestData;
+import dev.postage.report.files.ResourceFile;
 import dev.postage.report.runs.MethodKey;
 import java.io.File;
 import java.io.IOException;
@@ -125,26 +126,26 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
     }
 
     /**
-     * The texts of the main resources that may declare how data is read.
+     * The main resources that may declare how data is read.
      *
      * @throws IOException if one cannot be read
      */
-    public List<String> dataMappings() throws IOException {
+    public List<ResourceFile> dataMappings() throws IOException {
         PathMatcher names = module.getFileSystem().getPathMatcher("glob:" + DataMappings.FILES);
         List<Path> folders = new ArrayList<>(layout.main());
         // Gradle keeps the resources apart from the classes
         layout.main()
                 .forEach(classes ->
                         folders.add(classes.resolve("../../../resources/main").normalize()));
-        List<String> texts = new ArrayList<>();
+        List<ResourceFile> found = new ArrayList<>();
         for (Path folder : Set.copyOf(folders)) {
             for (Path file : files(folder).values()) {
                 if (names.matches(file.getFileName()) && Files.size(file) < MAX_MAPPING_BYTES) {
-                    texts.add(Files.readString(file, ISO_8859_1));
+                    found.add(new ResourceFile(file.getFileName().toString(), Files.readString(file, ISO_8859_1)));
                 }
             }
         }
-        return texts;
+        return found;
     }
 
     /** Prefers the sources of the resources, because their copies may be stale, or hold the time of the build. */
