@@ -153,8 +153,8 @@ final class LayersTest {
                 .that()
                 .resideInAnyPackage(packages("runs..", "cost..", "lines", "verdict.."))
                 .and()
-                // These read the counts file and the price list.
-                .haveNameNotMatching(".*\\.(RunFile|Prices)")
+                // These read the counts file, the price list and the table of libraries.
+                .haveNameNotMatching(".*\\.(RunFile|Prices|LibraryApi)")
                 .should()
                 .dependOnClassesThat(outside)
                 .check(MAIN);

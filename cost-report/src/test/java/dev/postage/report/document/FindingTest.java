@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -85,6 +86,22 @@ final class FindingTest {
         assertThat(JUnitXml.render(report)).contains("failures=\"1\"");
         assertThat(GitHubAnnotations.render(report, SOURCES)).contains("::error file=src/Cart.java,line=42");
         assertThat(CodeQualityJson.render(report, SOURCES)).contains("src/Cart.java", "major");
+    }
+
+    @Test
+    void aPossibleReadKeepsItsCallAndItsWayBesideAFailure() throws DocumentException {
+        LineCost call = new LineCost(
+                "shop.Prices", "of", "Prices.java", 7, "calls Jars.findById", Counts.ZERO, Optional.empty());
+        LineCost loop = new LineCost(
+                "shop.Stock", "list", "Stock.java", 9, "may query for each item", Counts.ZERO, Optional.of(call));
+        Waste waste = new Waste(ItemWaste.POSSIBLE_READ, loop, "The loop gets there through Prices.of.");
+        ReportDocument report = merged(
+                comparison(newRead(), new QueryFinding(waste, "shop.Stock#list", false, Optional.empty())),
+                comparison());
+
+        assertThat(List.of(TerminalReport.render(report, false), MarkdownReport.render(report)))
+                .allSatisfy(text -> assertThat(text.replaceAll("\\s+", " "))
+                        .contains("Stock.java:9", "Prices.java:7", "Jars.findById", "gets there through Prices.of"));
     }
 
     private static Finding failing(Class<?> kind) {

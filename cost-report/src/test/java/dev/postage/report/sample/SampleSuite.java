@@ -53,6 +53,7 @@ public final class SampleSuite {
     private List<String> testTools = List.of();
     private String processor = "amd64";
     private boolean separatesScaffolding = true;
+    private boolean totalsMethods = true;
 
     private record Row(String name, long runs, long each, boolean waits, List<String> code) {
         boolean isEndpoint() {
@@ -136,6 +137,12 @@ public final class SampleSuite {
         return this;
     }
 
+    /** Leaves out what methods cost with their callees, as the agent does for a job or request inside a test. */
+    public SampleSuite withoutTotalsOfMethods() {
+        totalsMethods = false;
+        return this;
+    }
+
     /** Writes the counts file into a new subfolder, and reads it. */
     public SuiteCost read(Path scratch) throws IOException {
         Path folder = Files.createTempDirectory(scratch, "suite");
@@ -203,7 +210,7 @@ public final class SampleSuite {
                             uses(row.code, row.runs * row.each, units).stream(), tools.stream())
                     .toList();
             List<InclusiveCost> inclusive = row.code.stream()
-                    .filter(code -> !code.endsWith(".jar") && !code.equals(row.name))
+                    .filter(code -> totalsMethods && !code.endsWith(".jar") && !code.equals(row.name))
                     .map(code -> new InclusiveCost(nameOf(code), row.runs, row.runs * row.each, 0, Map.of()))
                     .toList();
             details.add(new CodeCounts.Point(NONE, NONE, uses, 0, "").with(inclusive));

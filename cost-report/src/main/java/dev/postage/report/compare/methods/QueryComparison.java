@@ -1,6 +1,5 @@
 package dev.postage.report.compare.methods;
 
-import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.ReadPath;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.code.changes.Edits;
@@ -12,6 +11,7 @@ import dev.postage.report.cost.code.loops.ItemCalls;
 import dev.postage.report.cost.code.loops.LoopHistory;
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.cost.waste.ItemWaste;
 import dev.postage.report.cost.waste.Waste;
 import dev.postage.report.document.QueryFinding;
@@ -106,7 +106,11 @@ public final class QueryComparison {
                     && Collections.frequency(traces, call.trace()) > Collections.frequency(atBase, call.trace())) {
                 history = history.isPresent() ? history : Optional.of(history(base.get()));
                 isNew = history.get()
-                        .isNew(call, loopChanged(call), changedLine(call).isPresent());
+                        .isNew(
+                                call,
+                                hasChanged(call.loop()),
+                                loopChanged(call),
+                                changedLine(call).isPresent());
             }
             answers.put(call, new QueryRules.LoopChange(call.certain(), isNew));
         }
@@ -225,11 +229,12 @@ public final class QueryComparison {
                 .reduce((outer, inner) -> isEdited(outer) && !isEdited(inner) ? outer : inner);
     }
 
-    /** A request inside a test has no costs of methods. */
+    /** A job or a request inside a test has no totals of methods, but every row lists the code that it ran. */
     private static boolean mayHaveRun(TestCost row, LineCost line) {
-        return row.inclusive().isEmpty()
-                || row.inclusive().stream()
-                        .map(InclusiveCost::method)
+        List<TestDetails.Use> uses = row.details().map(TestDetails::uses).orElse(List.of());
+        return uses.isEmpty()
+                || uses.stream()
+                        .map(TestDetails.Use::code)
                         .anyMatch(method -> method.className().equals(line.className())
                                 && method.name().equals(line.method()));
     }

@@ -49,7 +49,9 @@ public final class ItemWaste {
                                 way(call),
                                 call.generatedFrom().map(mapper -> "The code to change is the mapper " + mapper + "."),
                                 answer.doubt().map(doubt -> "Postage cannot tell " + doubt + "."),
-                                answer.equals(LoopHistory.JOB) ? Optional.<String>empty() : Optional.of(remedy(call)))
+                                answer.equals(LoopHistory.JOB) || answer.equals(ItemCall.PRELOADED)
+                                        ? Optional.<String>empty()
+                                        : Optional.of(remedy(call)))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(" ")));
     }

@@ -17,8 +17,10 @@ import dev.postage.report.document.QueryFinding;
 import dev.postage.report.document.TestSuite;
 import dev.postage.report.document.layout.Block;
 import dev.postage.report.document.section.comparison.QuerySections;
+import dev.postage.report.files.ResourceFile;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.sample.Db;
+import dev.postage.report.sample.LibraryJars;
 import dev.postage.report.sample.SampleSuite;
 import dev.postage.report.sample.Sources;
 import dev.postage.report.verdict.account.QueryRules;
@@ -45,13 +47,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compiles and runs both sides of each case in {@code reads.txt}. */
+/** Compiles and runs both sides of each case in {@code reads.txt}, and compiles those in {@code library-reads.txt}. */
 final class QueryComparisonTest {
     private static final String SHOP = """
             import dev.postage.report.sample.Db; import java.util.*; import java.util.function.*; import java.util.stream.*;
             public class Shop {
                 enum Size { SMALL }
-                interface Jars extends org.springframework.data.Repository { Object findById(int id); void save(int id); }
+                interface Jars extends org.springframework.data.repository.Repository { Object findById(int id); void save(int id); }
                 static class Shelf {
                     @jakarta.persistence.OneToMany List<Integer> jars = new org.hibernate.collection.Bag();
                     List<Integer> jars() { return jars; }
@@ -64,19 +66,35 @@ final class QueryComparisonTest {
             %s
             }
             """;
+    private static final String SHOP_WITH_LIBRARIES = """
+            import jakarta.persistence.*; import java.util.*; import java.util.stream.*;
+            import org.springframework.data.jpa.repository.JpaRepository; import org.springframework.jdbc.core.*;
+            public class Shop {
+                @Entity static class Jar { long lid; }
+                @Entity static class Lid {}
+                interface Jars extends JpaRepository<Jar, Long> {
+                    List<Jar> findByLid(long lid);
+                    @org.springframework.data.jpa.repository.Query("select j.id from Jar j") List<Long> ids();
+                }
+                EntityManager db; Jars jars; JdbcTemplate jdbc;
+                boolean has(Object id) { return id != null; }
+            %s
+            }
+            """;
     private static final Map<String, String> LIBRARIES = Map.of(
-            "Repository", "package org.springframework.data; public interface Repository {}",
+            "Repository", "package org.springframework.data.repository; public interface Repository {}",
             "Modifying", annotation("org.springframework.data.jpa.repository", "Modifying", ""),
             "Query", annotation("org.springframework.data.jpa.repository", "Query", "String value();"),
             "Select", annotation("org.apache.ibatis.annotations", "Select", "String[] value();"),
-            "BatchSize", annotation("org.hibernate.annotations", "BatchSize", ""),
+            "BatchSize", annotation("org.hibernate.annotations", "BatchSize", "int size();"),
             "Service", annotation("org.springframework.stereotype", "Service", ""),
             "OneToMany", annotation("jakarta.persistence", "OneToMany", ""),
             "Bag", """
                 package org.hibernate.collection; import java.util.*;
                 public class Bag extends AbstractList<Integer> {
                     List<Integer> all;
-                    List<Integer> all() { return all == null ? all = dev.postage.report.sample.Db.list("select id from jar") : all; }
+                    public String sql = "select id from jar where shelf=?";
+                    List<Integer> all() { return all == null ? all = dev.postage.report.sample.Db.list(sql) : all; }
                     public Integer get(int index) { return all().get(index); }
                     public int size() { return all().size(); }
                     public Iterator<Integer> iterator() { return all().iterator(); }
@@ -87,7 +105,7 @@ final class QueryComparisonTest {
     private static final Map<String, String> MARKS =
             Map.of(ItemWaste.READ, "N+1", ItemWaste.POSSIBLE_READ, "notice", ItemWaste.WRITE, "write");
 
-    private static final DataMappings MAPPINGS = DataMappings.in(List.of("""
+    private static final DataMappings MAPPINGS = DataMappings.in(List.of(new ResourceFile("Shelves.xml", """
             <mapper namespace="Shop$Shelves">
               <select resultType="int" id="sizeOf">select size from shelf <where>id = #{id}</where></select>
               <update id="getRidOf">delete from shelf where id = #{id}</update>
@@ -96,7 +114,7 @@ final class QueryComparisonTest {
               <select id="tidy">{call tidy(#{id})}</select>
               <!-- <select id="selectOld">select 1</select> -->
             </mapper>
-            """));
+            """)));
 
     @TempDir
     private static Path folder;
@@ -113,26 +131,70 @@ final class QueryComparisonTest {
     }
 
     static Stream<Named<String>> cases() throws IOException {
-        String text = Files.readString(Path.of("src/test/resources/suite/reads.txt"));
+        return casesIn("reads.txt", SHOP);
+    }
+
+    static Stream<Named<String>> casesWithLibraries() throws IOException {
+        return casesIn("library-reads.txt", SHOP_WITH_LIBRARIES);
+    }
+
+    private static Stream<Named<String>> casesIn(String file, String shop) throws IOException {
+        String text = Files.readString(Path.of("src/test/resources/suite", file));
         return Stream.of(text.split("(?m)^== ", 0))
                 .skip(1)
                 .map(each -> each.split("\n", 2))
-                .map(parts -> Named.of(parts[0], SHOP.formatted(parts[1])));
+                .map(parts -> Named.of(parts[0], shop.formatted(parts[1])));
     }
 
     @ParameterizedTest
     @MethodSource("cases")
     void findsTheMarkedLoopsWhetherOrNotTheBaseHadATest(String source) throws Exception {
-        List<String> lines = source.lines().toList();
-        List<String> expected = IntStream.range(0, lines.size())
-                .filter(index -> lines.get(index).matches(".*// (N\\+1|notice|write)"))
-                .mapToObj(index -> (index + 1) + lines.get(index).replaceFirst(".*//", ""))
-                .toList();
+        List<String> expected = marksIn(source);
         Side base = run(source, "$1");
         Side now = run(source, "$2");
 
         assertThat(compare(base, now, base.paths())).isEqualTo(expected);
         assertThat(compare(base, now, List.of())).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("casesWithLibraries")
+    void findsTheMarkedLoopsInCodeThatIsCompiledAgainstTheRealLibraries(String source) throws Exception {
+        assertThat(compare(withLibraries(source, "$1"), withLibraries(source, "$2"), List.of()))
+                .isEqualTo(marksIn(source));
+    }
+
+    @Test
+    void whatATestSawDecidesAboutALookUpAfterAQuery() throws Exception {
+        String source = SHOP_WITH_LIBRARIES.formatted("""
+                void run(List<Long> ids) { jars.findAllById(ids); [[|for (long id : ids) db.find(Jar.class, id);]] }
+                """);
+        int line = (int) source.lines()
+                        .takeWhile(each -> !each.contains("void run"))
+                        .count()
+                + 1;
+        List<ReadPath.Step> steps = List.of(new ReadPath.Step("Shop", "run", line, "org.hibernate.Session#find", ""));
+        ReadPath lookUp = new ReadPath(ReadPath.Kind.LOOK_UP, "", steps);
+        ReadPath query = new ReadPath(ReadPath.Kind.SQL, "select a from jar where id=?", steps);
+        Side base = withLibraries(source, "$1");
+        List<CompiledClass> now = withLibraries(source, "$2").classes();
+
+        assertThat(compare(base, new Side(now, List.of(lookUp, query)), List.of()))
+                .containsExactly(line + " N+1");
+        assertThat(comparison(base, new Side(now, List.of(lookUp)), List.of()).find(List.of(), base::code, false))
+                .singleElement()
+                .matches(found -> !found.fails())
+                .satisfies(found -> assertThat(found.waste().remedy())
+                        .isEqualTo("Postage cannot tell whether it ever runs a query,"
+                                + " because earlier code loads such entities."));
+    }
+
+    private static List<String> marksIn(String source) {
+        List<String> lines = source.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(index -> lines.get(index).matches(".*// (N\\+1|notice|write)"))
+                .mapToObj(index -> (index + 1) + lines.get(index).replaceFirst(".*//", ""))
+                .toList();
     }
 
     @Test
@@ -250,6 +312,25 @@ final class QueryComparisonTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"Shop.run, Shop#open", "Shop.query, Shop#run"})
+    void aFailingRequestIsOnlyBlamedOnALoopThatItRan(String ran, String cause) throws Exception {
+        String source = SHOP.formatted("void run(List<Integer> ids) { [[|for (int id : ids) weight(id);]] }");
+        String sql = "select grams from jar where id = ?";
+
+        assertThat(withTests(source, request(ran, sql, 1), request(ran, sql, 9).edit("open"), /* strict= */ false))
+                .map(QueryFinding::cause)
+                .containsExactly(cause);
+    }
+
+    private static SampleSuite request(String method, String sql, long times) {
+        return new SampleSuite()
+                .source("Shop", "class Shop { void open() {} void run() {} void query() {} }")
+                .row("/stock", 1, 100, "Shop.open", method)
+                .withoutTotalsOfMethods()
+                .statement("/stock", sql, times);
+    }
+
     /** A test that calls {@code run} after {@code open}, and executes one statement. */
     private static SampleSuite test(String sql, long times) {
         return new SampleSuite()
@@ -295,11 +376,31 @@ final class QueryComparisonTest {
                 ItemCall.traces(new ItemCalls(base.code().classes(), MAPPINGS, seenAtBase).all()));
     }
 
+    private static Side withLibraries(String source, String side) throws IOException {
+        Path classes = Files.createTempDirectory(folder, "classes");
+        Sources.compile(classes, LibraryJars.classPath(), Map.of("Shop", sideOf(source, side)), "-g");
+        return new Side(mainCodeIn(classes), List.of());
+    }
+
+    private static String sideOf(String source, String side) {
+        return source.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side);
+    }
+
+    private static List<CompiledClass> mainCodeIn(Path classes) throws IOException {
+        List<CompiledClass> main = new ArrayList<>();
+        try (Stream<Path> files = Files.list(classes)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                main.add(CompiledClass.of(Files.readAllBytes(file), false).orElseThrow());
+            }
+        }
+        return main;
+    }
+
     @SuppressWarnings("unchecked") // the cases return consumers of their ids
     private static Side run(String source, String side) throws Exception {
         Path classes = Files.createTempDirectory(folder, "classes");
         Map<String, String> sources = new HashMap<>(LIBRARIES);
-        sources.put("Shop", source.replaceAll("\\[\\[(.*?)\\|(.*?)]]", side));
+        sources.put("Shop", sideOf(source, side));
         Sources.compile(
                 classes,
                 Path.of(Db.class
@@ -312,8 +413,7 @@ final class QueryComparisonTest {
                 "-g");
         List<Integer> ids = new ArrayList<>(List.of(1));
         try (URLClassLoader loader =
-                        new URLClassLoader(new URL[] {classes.toUri().toURL()}, Db.class.getClassLoader());
-                Stream<Path> files = Files.list(classes)) {
+                new URLClassLoader(new URL[] {classes.toUri().toURL()}, Db.class.getClassLoader())) {
             Class<?> shop = loader.loadClass("Shop");
             Method run = shop.getDeclaredMethod("run", List.class);
             run.setAccessible(true);
@@ -323,11 +423,7 @@ final class QueryComparisonTest {
             } else if (result instanceof Consumer) {
                 ids.forEach((Consumer<Integer>) result);
             }
-            List<CompiledClass> main = new ArrayList<>();
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                main.add(CompiledClass.of(Files.readAllBytes(file), false).orElseThrow());
-            }
-            return new Side(main, Db.takePaths());
+            return new Side(mainCodeIn(classes), Db.takePaths());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.cost.code.loops;
 
+import dev.postage.report.files.ResourceFile;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,26 +22,22 @@ public record DataMappings(Map<String, String> statements, boolean loadsInBatche
     private static final Pattern NAMESPACE = Pattern.compile("<mapper\\s+namespace\\s*=\\s*[\"']([^\"']+)");
     private static final Pattern STATEMENT =
             Pattern.compile("(?s)<(select|insert|update|delete)\\b[^>]*?\\sid\\s*=\\s*[\"']([^\"']+)[^>]*>(.*?)</\\1>");
-    private static final Pattern BATCH_SIZE =
-            Pattern.compile("(?m)^[^#\\n]*default.batch.fetch.size\\W+(value\\W+)?([2-9]|\\d\\d)");
 
-    /** Reads the texts of the files. */
-    public static DataMappings in(Collection<String> files) {
+    /** Reads the main resources. */
+    public static DataMappings in(Collection<ResourceFile> files) {
         Map<String, String> statements = new HashMap<>();
-        for (String file : files) {
-            Matcher namespace = NAMESPACE.matcher(file);
+        for (ResourceFile file : files) {
+            Matcher namespace = NAMESPACE.matcher(file.text());
             if (namespace.find()) {
                 STATEMENT
-                        .matcher(file.replaceAll("(?s)<!--.*?-->", ""))
+                        .matcher(file.withoutXmlComments())
                         .results()
                         .forEach(found -> statements.put(
                                 namespace.group(1).replace('.', '/') + "#" + found.group(2),
                                 found.group(1) + " " + found.group(3)));
             }
         }
-        return new DataMappings(
-                statements,
-                files.stream().anyMatch(file -> BATCH_SIZE.matcher(file).find()));
+        return new DataMappings(statements, BatchSetting.isOnIn(files));
     }
 
     /** A mapper may declare a method that it inherits, or inherit the statement. Empty if none of them has one. */

@@ -30,6 +30,10 @@ public record ItemCall(
         SortedSet<String> statements,
         Optional<String> generatedFrom) {
 
+    /** The doubt about a look-up whose entities were loaded before. Such code already follows the usual advice. */
+    public static final Answer PRELOADED =
+            Answer.unknown("whether it ever runs a query, because earlier code loads such entities");
+
     /** The subject of a lazy load whose field the code does not show. */
     static final String ANY_ASSOCIATION = "(an association)";
 

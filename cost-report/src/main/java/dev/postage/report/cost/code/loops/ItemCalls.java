@@ -25,23 +25,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  * add evidence of what a call does, and the calls that go through libraries.
  */
 public final class ItemCalls {
-    /** Without any of these, or a test's read, there is nothing to find. */
-    private static final List<String> LIBRARIES = List.of(
-            "java/sql/",
-            "/persistence/",
-            "org/hibernate/",
-            "springframework/data/",
-            "springframework/jdbc/",
-            "springframework/web/",
-            "batis",
-            "baomidou",
-            "org/jdbi/",
-            "org/jooq/",
-            "HttpClient",
-            "okhttp3/",
-            "feign/",
-            "/GET;");
-
     private final MainLoops loops;
     private final Sightings sightings;
     private final Set<String> readingCallees = new HashSet<>();
@@ -66,7 +49,7 @@ public final class ItemCalls {
 
     /** A quick test that spares most libraries the search. */
     public static boolean mayUseData(MainCode code, DataMappings mappings) {
-        return !mappings.statements().isEmpty() || code.mentionsAny(LIBRARIES);
+        return !mappings.statements().isEmpty() || code.mentionsAny(LibraryApi.packages());
     }
 
     /** Each use once for each loop around it. Tested ones come first, and inner loops before outer ones. */
@@ -105,7 +88,7 @@ public final class ItemCalls {
     }
 
     private List<ItemCall> search(DataMappings mappings, Collection<ReadPath> paths) {
-        ChainSearch search = new ChainSearch(loops.code(), new Reads(loops, mappings, readingCallees));
+        ChainSearch search = new ChainSearch(loops.code(), new Reads(loops, mappings, readingCallees, paths));
         List<CallChain> chains = search.search(paths, sightings);
         sightings.looping.forEach(call -> loopingCallees.add(nameOf(call)));
         Set<AbstractInsnNode> reading = chains.stream()
@@ -119,12 +102,14 @@ public final class ItemCalls {
                         || (loopingCallees.contains(nameOf(call))
                                 && !nameOf(call).startsWith("java/")),
                 reading);
+        Preloads preloads = new Preloads(loops, new Declarations(loops.code(), mappings), chains);
         Map<List<Object>, ItemCall> found = new LinkedHashMap<>();
         for (CallChain chain : chains) {
             for (ItemLoops.Loop loop : items.around(chain.head())) {
                 Answer repeats = items.repeats(chain, loop);
                 if (repeats.possible()) {
-                    ItemCall call = describe(chain, loop, Reads.of(chain).and(repeats));
+                    Answer reads = preloads.mayAnswer(chain) ? ItemCall.PRELOADED : Reads.of(chain);
+                    ItemCall call = describe(chain, loop, reads.and(repeats));
                     found.merge(List.of(loop.at(), call.subject(), call.reads()), call, ItemCalls::moreCertain);
                 }
             }

@@ -3,6 +3,7 @@ package dev.postage.report.cost.code.loops;
 import dev.postage.report.cost.code.classes.MainCode;
 import dev.postage.report.cost.code.classes.MainCode.Method;
 import dev.postage.report.cost.code.classes.ValueFlow;
+import dev.postage.report.cost.code.loops.LibraryApi.Effect;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,12 +24,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Answers whether a call is made for each item. Not thread-safe. */
 final class ItemLoops {
-    /** The methods that run a function for each element, or the types of such functions. */
-    private static final Pattern ITERATING = Pattern.compile("(java/util/stream|kotlin/(sequences|collections))/.*"
-            + "|org/springframework/data/domain/.*|org/jooq/.*#(map|fetch)\\(Lorg/jooq/RecordMapper;.*"
-            + "|(java|org/jooq|com/google/common)/.*#(forEach(Remaining)?|removeIf|replaceAll|sort)\\(.*"
-            + "|.*#query\\(.*Lorg/springframework/jdbc/core/Row(Mapper|CallbackHandler);.*");
-
     private final MainLoops loops;
     private final Predicate<AbstractInsnNode> seenLooping;
     private final Set<AbstractInsnNode> reading;
@@ -65,6 +59,10 @@ final class ItemLoops {
             loops.of(method)
                     .consumerOf(function)
                     .filter(consumer -> iterates(consumer) && loops.appliesToItems(method, function, consumer))
+                    .filter(consumer -> loops.of(method)
+                            .consumerOf(consumer)
+                            .filter(next -> has(Effect.SINGLE, next))
+                            .isEmpty())
                     .ifPresent(consumer -> all.add(new Loop(consumer, Optional.empty())));
         } else if (seenLooping.test(site.at()) && loops.of(method).iteratesItems(site.at())) {
             all.add(new Loop(site.at(), Optional.empty()));
@@ -87,9 +85,10 @@ final class ItemLoops {
 
     /** A helper's loop belongs to whoever passes it the function. */
     private boolean iterates(MethodInsnNode call) {
+        MainCode.Target target = MainCode.Target.of(call).orElseThrow();
         return seenLooping.test(call)
-                || ITERATING.matcher(call.owner + "#" + call.name + call.desc).matches()
-                || loops.code().implementations(MainCode.Target.of(call).orElseThrow()).stream()
+                || LibraryApi.iterates(loops.code(), target)
+                || loops.code().implementations(target).stream()
                         .anyMatch(helper ->
                                 loops.of(helper).flow.code().stream().anyMatch(each -> runsArgument(helper, each)));
     }
@@ -98,8 +97,14 @@ final class ItemLoops {
         Loops own = loops.of(helper);
         return each instanceof MethodInsnNode call
                 && own.flow.inputs(call).anyMatch(ItemLoops::isFunctionArgument)
-                && (ITERATING.matcher(call.owner + "#" + call.name + call.desc).matches()
+                && (LibraryApi.iterates(loops.code(), MainCode.Target.of(call).orElseThrow())
                         || !own.around(call).isEmpty());
+    }
+
+    private boolean has(Effect effect, AbstractInsnNode call) {
+        return MainCode.Target.of(call)
+                .flatMap(target -> LibraryApi.effectOf(loops.code(), target))
+                .equals(Optional.of(effect));
     }
 
     private static boolean isFunctionArgument(AbstractInsnNode value) {
@@ -119,7 +124,11 @@ final class ItemLoops {
         }
         Set<AbstractInsnNode> origins =
                 loops.of(head.method()).originsOf(loop.item().orElse(loop.at()));
-        if (origins.stream().flatMap(each -> flow.sourcesOf(each).stream()).anyMatch(reading::contains)) {
+        boolean ofRows = loop.item().isEmpty() && has(Effect.QUERY, loop.at());
+        if (ofRows
+                || origins.stream()
+                        .flatMap(each -> flow.sourcesOf(each).stream())
+                        .anyMatch(reading::contains)) {
             return Answer.YES;
         }
         boolean state = !origins.isEmpty() && origins.stream().allMatch(each -> isState(flow, each));

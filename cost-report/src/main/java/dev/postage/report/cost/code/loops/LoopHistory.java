@@ -15,6 +15,12 @@ public final class LoopHistory {
     public static final Answer JOB =
             Answer.unknown("whether it can be avoided, because the loop already read and wrote for each item");
 
+    private static final Answer MAYBE_MOVED =
+            Answer.unknown("whether it is new, because the change also removes such a read from another loop");
+
+    /** A loop may move into a helper of a helper. */
+    private static final int MOST_CALLS_OF_MOVE = 3;
+
     private final MainCode earlierCode;
     private final MainCode laterCode;
     private final Map<String, List<ItemCall>> before;
@@ -31,10 +37,11 @@ public final class LoopHistory {
     /**
      * The answer for a read of the later commit, on whose way a method was edited.
      *
-     * @param loopChanged whether the line of the loop, or one of the lines in it that lead to the read, has changed
+     * @param startChanged whether the line of the loop has changed
+     * @param loopChanged whether that line, or one of the lines in the loop that lead to the read, has
      * @param wayChanged whether any line on its way has
      */
-    public Answer isNew(ItemCall call, boolean loopChanged, boolean wayChanged) {
+    public Answer isNew(ItemCall call, boolean startChanged, boolean loopChanged, boolean wayChanged) {
         List<ItemCall> gained = without(now, before, call.home(), call);
         if (readsIn(now, call.home(), call).noneMatch(each -> resemble(each, call))) {
             // only a test shows it, as behind an event
@@ -45,15 +52,19 @@ public final class LoopHistory {
                 .toList();
         long replaced =
                 lost.stream().filter(each -> each.home().equals(call.home())).count();
-        if (gained.stream().noneMatch(each -> resemble(each, call))
-                || gained.size() <= replaced
-                || lost.stream().anyMatch(each -> resemble(each, call))) {
+        if (gained.stream().noneMatch(each -> resemble(each, call)) || gained.size() <= replaced) {
             return Answer.NO;
         }
-        if (earlierCode.family(call.home()).findAny().isEmpty()
-                && lost.stream()
-                        .anyMatch(
-                                each -> laterCode.family(each.home()).findAny().isEmpty())) {
+        // a read has only moved if its loop has, so an old loop in an unrelated method has gained it
+        boolean newLoop = startChanged || lacks(earlierCode, call.home());
+        List<ItemCall> alike =
+                lost.stream().filter(each -> resemble(each, call)).toList();
+        if (alike.stream().anyMatch(each -> areRelated(each.home(), call.home()))) {
+            return newLoop ? Answer.NO : MAYBE_MOVED;
+        } else if (newLoop && !alike.isEmpty()) {
+            // two doubts would hide the loop
+            return call.certain().equals(Answer.YES) ? MAYBE_MOVED : Answer.YES;
+        } else if (lacks(earlierCode, call.home()) && lost.stream().anyMatch(each -> lacks(laterCode, each.home()))) {
             return Answer.unknown("whether it is new, because the change also removes a method with such a loop");
         }
         List<ItemCall> old = readsIn(before, call.home(), call).toList();
@@ -65,6 +76,30 @@ public final class LoopHistory {
                 && !old.isEmpty()
                 && before.get(call.home()).stream().anyMatch(each -> !each.reads());
         return job ? JOB : Answer.YES;
+    }
+
+    /** Whether a method was renamed or moved to another class, or has had code extracted or inlined. */
+    private boolean areRelated(String from, String to) {
+        boolean keepsClassOrName =
+                from.startsWith(to.substring(0, to.indexOf('#') + 1)) || from.endsWith(to.substring(to.indexOf('#')));
+        return (keepsClassOrName && lacks(laterCode, from) && lacks(earlierCode, to))
+                || calls(laterCode, from, to)
+                || calls(earlierCode, to, from);
+    }
+
+    private static boolean calls(MainCode code, String caller, String callee) {
+        List<MainCode.Method> reached = code.family(caller).toList();
+        for (int depth = 0; depth < MOST_CALLS_OF_MOVE; depth++) {
+            reached = reached.stream().flatMap(code::calleesOf).distinct().toList();
+            if (reached.stream().anyMatch(method -> method.family().equals(callee))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean lacks(MainCode code, String method) {
+        return code.family(method).findAny().isEmpty();
     }
 
     /** The reads of a method at one commit, less one for each that it has at the other. */

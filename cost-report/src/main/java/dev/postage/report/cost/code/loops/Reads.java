@@ -9,6 +9,7 @@ import dev.postage.agent.counts.ReadPath;
 import dev.postage.agent.counts.SqlKind;
 import dev.postage.report.cost.code.classes.MainCode.Method;
 import dev.postage.report.cost.code.classes.MainCode.Target;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,24 +36,32 @@ final class Reads {
     private static final String LANGUAGE = "java/(util|lang)/.*|kotlin/.*";
     private static final Pattern LAZY =
             Pattern.compile("(java\\.(util|lang)|kotlin|org\\.hibernate\\.collection|.*\\.indirection)\\..*"
-                    + "|.*(\\$HibernateProxy|_jvst|_hibernate_read).*");
+                    + "|org\\.hibernate\\.Hibernate#.*|.*(\\$HibernateProxy|_jvst|_hibernate_read).*");
     private static final Pattern STATEMENT_OR_PATH =
             Pattern.compile("(?is)\\s*((select|from|with|insert|update|delete|merge)\\s|/|https?:).*|" + CALL);
     private static final Pattern VERB =
             Pattern.compile("(?:.*(?:Client|Builder|RequestEntity)#|.*#(?=[A-Z]{3})|.*/Http)?"
                     + "((?i:get|head|post|put|patch|delete))(?:#<init>)?|.*#(setDoOutput)");
 
+    /** How Hibernate selects an association for several owners, in place of the usual {@code owner = ?}. */
+    private static final String FOR_MANY_OWNERS = "(?is)(?!.*= ?\\?).*\\b(in|any|array_contains) ?\\(+(\\?|select).*";
+
     private final MainLoops loops;
     private final Declarations declarations;
     private final Set<String> readingCallees;
+    private final Set<List<ReadPath.Step>> seenInBatches;
     private final Map<String, Boolean> associations = new HashMap<>();
     private final Map<Target, Optional<Access>> declared = new HashMap<>();
 
     /** @param readingCallees the methods without a declaration that tests have seen use data; it adds to them */
-    Reads(MainLoops loops, DataMappings mappings, Set<String> readingCallees) {
+    Reads(MainLoops loops, DataMappings mappings, Set<String> readingCallees, Collection<ReadPath> paths) {
         this.loops = loops;
         this.declarations = new Declarations(loops.code(), mappings);
         this.readingCallees = readingCallees;
+        this.seenInBatches = paths.stream()
+                .filter(path -> Loops.matches(path.statement(), FOR_MANY_OWNERS))
+                .map(ReadPath::steps)
+                .collect(Collectors.toSet());
     }
 
     /** What the class files say that an instruction does; empty if it only leads to other code, or to no data. */
@@ -86,7 +95,12 @@ final class Reads {
                         .matches();
         String callee = Declarations.nameOf(last.target());
         if (known.isEmpty() && lazy && path.kind() == ReadPath.Kind.SQL) {
-            return statement == SqlKind.QUERY ? Optional.of(association(sites, callee)) : Optional.empty();
+            Access load = association(sites, callee);
+            return Optional.of(seenInBatches.contains(path.steps()) ? load.as(LAZY_ASSOCIATION, Answer.NO) : load)
+                    .filter(any -> statement == SqlKind.QUERY);
+        }
+        if (known.isEmpty() && declarations.effectOf(last.target()).equals(Optional.of(LibraryApi.Effect.BATCH))) {
+            return Optional.empty();
         }
         if (known.isEmpty()) {
             readingCallees.add(last.target().qualifiedName());
@@ -98,10 +112,7 @@ final class Reads {
         if (!sql || access.kind() == WRITE || statement == SqlKind.UNKNOWN) {
             return Optional.of(access);
         }
-        // a batch is the remedy
-        return callee.matches(".*\\.(execute\\w*Batch|batchUpdate|flush)")
-                ? Optional.empty()
-                : Optional.of(access.as(statement == SqlKind.QUERY ? QUERY : WRITE, Answer.YES));
+        return Optional.of(access.as(statement == SqlKind.QUERY ? QUERY : WRITE, Answer.YES));
     }
 
     /** A lazy load is harmless if its mapping has a batch size, whatever the statement for one owner looks like. */

@@ -32,19 +32,26 @@ public final class QuerySections {
                 .collect(Collectors.partitioningBy(
                         query -> failingLoops.contains(loopOf(query.waste())),
                         Collectors.mapping(QueryFinding::waste, Collectors.toList())));
-        // beside a failure, the others get one line each
+        // beside a failure, the others are a list, which a full screen can cut
         Content others = report.exitCode() == 0
                 ? list(failing.get(false))
                 : new Content()
                         .items(
                                 "finding",
                                 failing.get(false).stream()
-                                        .map(QuerySections::headline)
+                                        .map(QuerySections::entry)
                                         .distinct()
                                         .toList());
         return List.of(
                 list(failing.get(true)).toSection("Reads that grow with the data", Tone.BAD, Prominence.OPENING),
                 others.toUntitledSection("Queries", report.exitCode() == 0 ? Prominence.OPENING : Prominence.FINDING));
+    }
+
+    /** Advice on a write needs only its place, but nobody can check a possible read without its call and its way. */
+    private static Text entry(Waste waste) {
+        return waste.rule().equals(ItemWaste.POSSIBLE_READ)
+                ? headline(waste).then(" ").then(call(waste)).then(". " + waste.remedy())
+                : headline(waste);
     }
 
     /** What a project has, the reads first. */

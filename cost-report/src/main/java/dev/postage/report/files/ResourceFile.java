@@ -1,0 +1,89 @@
+package dev.postage.report.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A project's resource in XML, YAML or the format of properties.
+ *
+ * @param name without its folder
+ * @param text its bytes, read as ISO 8859-1
+ */
+public record ResourceFile(String name, String text) {
+    /** As in {@code persistence.xml}, {@code hibernate.cfg.xml} and Spring's bean definitions. */
+    private static final Pattern XML_SETTING = Pattern.compile(
+            "<(?:property|prop|entry)"
+                    + "(?=[^>]*\\s(?:name|key)\\s*=\\s*[\"']([^\"']*))(?:(?=[^>]*\\svalue\\s*=\\s*[\"']([^\"']*)))?[^>]*>([^<]*)");
+
+    /** The settings of each of its documents, by keys with dots and without brackets or quotes; none if it is malformed. */
+    public List<Map<String, String>> settings() {
+        try {
+            return name.endsWith(".xml") ? List.of(inXml()) : name.endsWith(".properties") ? inProperties() : inYaml();
+        } catch (IOException | IllegalArgumentException malformed) {
+            return List.of();
+        }
+    }
+
+    /** Its text, if it is XML, without the comments. */
+    public String withoutXmlComments() {
+        return text.replaceAll("(?s)<!--.*?-->", "");
+    }
+
+    private Map<String, String> inXml() {
+        Map<String, String> settings = new HashMap<>();
+        for (Matcher found = XML_SETTING.matcher(withoutXmlComments()); found.find(); ) {
+            put(settings, found.group(1), found.group(2) == null ? found.group(3) : found.group(2));
+        }
+        return settings;
+    }
+
+    private List<Map<String, String>> inProperties() throws IOException {
+        List<Map<String, String>> documents = new ArrayList<>();
+        for (String document : text.split("(?m)^[#!]---$", 0)) {
+            Properties properties = new Properties();
+            properties.load(new StringReader(document));
+            Map<String, String> settings = new HashMap<>();
+            properties.forEach((key, value) -> put(settings, key.toString(), value.toString()));
+            documents.add(settings);
+        }
+        return documents;
+    }
+
+    private List<Map<String, String>> inYaml() throws IOException {
+        List<Map<String, String>> documents = new ArrayList<>();
+        // YAML forbids some of the characters that UTF-8 turns into, and no key needs any of them
+        String ascii = text.replaceAll("[^\\p{ASCII}]", "");
+        try (MappingIterator<JsonNode> all =
+                new YAMLMapper().readerFor(JsonNode.class).readValues(ascii)) {
+            while (all.hasNextValue()) {
+                Map<String, String> settings = new HashMap<>();
+                flatten("", all.nextValue(), settings);
+                documents.add(settings);
+            }
+        }
+        return documents;
+    }
+
+    private static void flatten(String key, JsonNode node, Map<String, String> settings) {
+        if (node.isValueNode()) {
+            put(settings, key, node.asText());
+        }
+        for (Map.Entry<String, JsonNode> child : node.properties()) {
+            flatten(key.isEmpty() ? child.getKey() : key + "." + child.getKey(), child.getValue(), settings);
+        }
+    }
+
+    private static void put(Map<String, String> settings, String key, String value) {
+        settings.put(key.replaceAll("\\.?\\[", ".").replaceAll("[]\"]", ""), value.strip());
+    }
+}
