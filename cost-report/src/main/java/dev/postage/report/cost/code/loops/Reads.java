@@ -49,7 +49,7 @@ final class Reads {
     private final MainLoops loops;
     private final Declarations declarations;
     private final Set<String> readingCallees;
-    private final Set<List<ReadPath.Step>> seenInBatches;
+    private final Set<String> seenInBatches;
     private final Map<String, Boolean> associations = new HashMap<>();
     private final Map<Target, Optional<Access>> declared = new HashMap<>();
 
@@ -60,7 +60,7 @@ final class Reads {
         this.readingCallees = readingCallees;
         this.seenInBatches = paths.stream()
                 .filter(path -> Loops.matches(path.statement(), FOR_MANY_OWNERS))
-                .map(ReadPath::steps)
+                .map(Reads::withoutCondition)
                 .collect(Collectors.toSet());
     }
 
@@ -96,7 +96,10 @@ final class Reads {
         String callee = Declarations.nameOf(last.target());
         if (known.isEmpty() && lazy && path.kind() == ReadPath.Kind.SQL) {
             Access load = association(sites, callee);
-            return Optional.of(seenInBatches.contains(path.steps()) ? load.as(LAZY_ASSOCIATION, Answer.NO) : load)
+            return Optional.of(
+                            seenInBatches.contains(withoutCondition(path))
+                                    ? load.as(LAZY_ASSOCIATION, Answer.NO)
+                                    : load)
                     .filter(any -> statement == SqlKind.QUERY);
         }
         if (known.isEmpty() && declarations.effectOf(last.target()).equals(Optional.of(LibraryApi.Effect.BATCH))) {
@@ -113,6 +116,11 @@ final class Reads {
             return Optional.of(access);
         }
         return Optional.of(access.as(statement == SqlKind.QUERY ? QUERY : WRITE, Answer.YES));
+    }
+
+    /** The same for the batches of one association, of which the last may have a single owner. */
+    private static String withoutCondition(ReadPath path) {
+        return path.steps() + path.statement().replaceFirst("(?is) where .*", "");
     }
 
     /** A lazy load is harmless if its mapping has a batch size, whatever the statement for one owner looks like. */
