@@ -1,13 +1,16 @@
 package dev.postage.agent.boot;
 
 /**
- * Charges the methods on a {@link PostageMethodMeter}'s stack for the different exclusive locks that each call takes. A
+ * Charges the methods on a {@link PostageMethodMeter}'s stack for the exclusive locks that each call takes. A
  * lock is shared if it is older than the call. Only the meter's thread uses an instance.
  *
  * <p>Locks go by their addresses, so that none is kept alive. One that a garbage collection moves looks new once.
  */
 final class PostageMethodLocks {
     private static final int PLACES = 1 << 8;
+
+    /** The places in which one lock may be. With only one, some of 40 locks would evict each other and look new. */
+    private static final int WAYS = 4;
 
     private final Object[] cell = new Object[1];
     private final long[] addresses = new long[PLACES];
@@ -64,10 +67,25 @@ final class PostageMethodLocks {
     }
 
     void charge(PostageMethodMeter meter, long address, boolean longLived) {
-        int place = PostageAddresses.hash(address, 0) & PLACES - 1;
+        int place = placeOf(address);
         boolean seen = addresses[place] == address;
         meter.chargeLock(seen ? takenAt[place] : -1, seen || longLived);
         addresses[place] = address;
         takenAt[place] = meter.instructions;
+    }
+
+    /** The place that has this lock, or else the one of its places that has been unused for longest. */
+    private int placeOf(long address) {
+        int first = PostageAddresses.hash(address, 0) & PLACES - WAYS;
+        int oldest = first;
+        for (int place = first; place < first + WAYS; place++) {
+            if (addresses[place] == address) {
+                return place;
+            }
+            if (takenAt[place] < takenAt[oldest]) {
+                oldest = place;
+            }
+        }
+        return oldest;
     }
 }

@@ -369,18 +369,18 @@ public final class PostageMethodMeter extends PostageMethodRows {
     }
 
     /**
-     * Charges a lock to the calls that have begun since it was last taken.
+     * Charges a lock operation to all calls, and a shared lock to those that have begun since it was last taken.
      *
      * @param takenAt the {@link #instructions} at that time; negative if it is new
      */
     void chargeLock(long takenAt, boolean shared) {
         for (int frame = top; frame > 0; frame--) {
             if ((stack[frame] & OUTERMOST) != 0) {
-                if (starts[frame * TOTALS] <= takenAt) {
-                    return;
+                int row = stack[frame] >> FLAG_BITS;
+                cells[row + LOCKS]++;
+                if (shared && starts[frame * TOTALS] > takenAt) {
+                    cells[row + SHARED_LOCKS]++;
                 }
-                cells[(stack[frame] >> FLAG_BITS) + LOCKS]++;
-                cells[(stack[frame] >> FLAG_BITS) + SHARED_LOCKS] += shared ? 1 : 0;
             }
         }
     }

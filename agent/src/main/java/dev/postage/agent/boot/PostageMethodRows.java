@@ -44,7 +44,7 @@ public abstract class PostageMethodRows {
     static final int HTTP_CALLS = 17;
     static final int ROWS = 22;
 
-    /** The different locks that its calls took, and those of them that were older than the call. */
+    /** How often its calls took a lock, and the different locks that were older than the call. */
     public static final int LOCKS = 23;
 
     static final int SHARED_LOCKS = 24;

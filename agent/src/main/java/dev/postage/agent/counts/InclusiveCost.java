@@ -57,10 +57,10 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
     /** How often it waited or polled for input; not on a test's own thread. */
     public static final String TURNS = "turns";
 
-    /** The different exclusive locks that each call took, in all. */
+    /** How often its calls took an exclusive lock. */
     public static final String LOCKS = "call.locks";
 
-    /** Those of them that were older than the call, which here takes the place of a message. */
+    /** The different locks that were older than the call, which here takes the place of a message. */
     public static final String SHARED_LOCKS = "locks.shared";
 
     public InclusiveCost {

@@ -13,6 +13,7 @@ import static dev.postage.agent.boot.PostageMethodRows.WIDTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -93,7 +94,7 @@ final class PostageMethodMeterTest {
     }
 
     @Test
-    void chargesEachCallOnceForALockWhichIsSharedIfItIsOlder() {
+    void chargesEveryLockOperationButAnOlderLockOnlyOnceForEachCall() {
         PostageMethodLocks locks = new PostageMethodLocks();
         Runnable locksTwice = () -> {
             locks.charge(thread.meter, 4096, /* longLived= */ false);
@@ -107,10 +108,28 @@ final class PostageMethodMeterTest {
             thread.main(PRICE, locksTwice);
         });
 
-        assertThat(thread.cell(PRICE, PostageMethodMeter.LOCKS)).isEqualTo(3);
+        assertThat(thread.cell(PRICE, PostageMethodMeter.LOCKS)).isEqualTo(6);
         assertThat(thread.cell(PRICE, PostageMethodMeter.SHARED_LOCKS)).isEqualTo(2);
-        assertThat(thread.cell(ORDER, PostageMethodMeter.LOCKS)).isOne();
+        assertThat(thread.cell(ORDER, PostageMethodMeter.LOCKS)).isEqualTo(6);
         assertThat(thread.cell(ORDER, PostageMethodMeter.SHARED_LOCKS)).isZero();
+    }
+
+    @Test
+    void recognisesEachOfManyLocksInTheNextCall() {
+        PostageMethodLocks locks = new PostageMethodLocks();
+        long[] addresses =
+                new Random(1).longs(40, 1, 1 << 24).map(slot -> 8 * slot).toArray();
+        Runnable locksAll = () -> {
+            for (long address : addresses) {
+                thread.work(1);
+                locks.charge(thread.meter, address, /* longLived= */ false);
+            }
+            thread.work(1);
+        };
+        thread.main(PRICE, locksAll);
+        thread.main(PRICE, locksAll);
+
+        assertThat(thread.cell(PRICE, PostageMethodMeter.SHARED_LOCKS)).isEqualTo(40);
     }
 
     @Test
