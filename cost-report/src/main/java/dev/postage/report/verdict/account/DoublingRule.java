@@ -32,7 +32,7 @@ public final class DoublingRule {
     /** A method whose price moves by less is merely called more often. */
     private static final double SAME_PRICE = 0.1;
 
-    /** The shared locks of a call from which their number varies: two runs of one FreeMarker template had 29 and 33. */
+    /** From so many on, they vary: one FreeMarker template took 22 in 714 operations, and then 26 in 746. */
     private static final int MANY_SHARED_LOCKS = 20;
 
     private static final int LOCK_NOISE_PERCENT = 25;
@@ -49,10 +49,11 @@ public final class DoublingRule {
     public static final Rule<Locking> MANY_LOCKS = new Rule<>(
             "many locks",
             "If a call already took " + MANY_SHARED_LOCKS + " shared locks, up to " + LOCK_NOISE_PERCENT
-                    + " % more are not a new lock.",
+                    + " % more are not a new lock, unless its lock operations grow by more than that, or by one for each.",
             it -> perCall(it.before(), InclusiveCost.SHARED_LOCKS) >= MANY_SHARED_LOCKS
-                    && 100 * it.added(InclusiveCost.SHARED_LOCKS)
-                            <= LOCK_NOISE_PERCENT * perCall(it.before(), InclusiveCost.SHARED_LOCKS));
+                    && it.isWithinNoise(InclusiveCost.SHARED_LOCKS)
+                    && it.isWithinNoise(InclusiveCost.LOCKS)
+                    && Math.round(it.added(InclusiveCost.LOCKS) - it.added(InclusiveCost.SHARED_LOCKS)) != 0);
 
     public static final Rule<Locking> NEW_LOCK = new Rule<>(
             "new lock",
@@ -66,6 +67,10 @@ public final class DoublingRule {
     public record Locking(MethodCost before, MethodCost after) {
         private boolean addsFor(String event) {
             return before.calls() > 0 && after.calls() > 0 && Shares.accountsFor(added(event), 1);
+        }
+
+        private boolean isWithinNoise(String event) {
+            return 100 * added(event) <= LOCK_NOISE_PERCENT * perCall(before, event);
         }
 
         private double added(String event) {

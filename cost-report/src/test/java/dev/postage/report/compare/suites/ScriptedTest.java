@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  *   <li>{@code waitless}: its JVM does not count waits; {@code jvms=N}: so many JVMs have the same counts
  *   <li>{@code mocks=N}: further instructions in scaffolding; {@code whole}: its JVM does not keep that apart
  *   <li>{@code incidental=N}, {@code turns=N}, {@code mock.calls=N}: those events of each of its methods and calls
- *   <li>{@code locks=N}, {@code shared=N}: the locks that they take, and how many of those are shared
+ *   <li>{@code locks=N}, {@code shared=N}: how often they take a lock, and how many shared ones each call takes
  *   <li>{@code thrown=N}, {@code frames=N}: how many of their calls throw, and the stack frames that they capture
  *   <li>{@code set-up:WORD}, {@code thread:WORD}: the same words for its set-up, and for a thread that it feeds
  *   <li>{@code started:WORD}: the same for a thread that it starts itself
