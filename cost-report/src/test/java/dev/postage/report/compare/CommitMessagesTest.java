@@ -112,7 +112,7 @@ final class CommitMessagesTest {
                 new Workload(new Counts(50_000, 0, 0)).plus(Place.ROW, new Counts(50_000, 1, 16)),
                 Optional.of(Place.ROW));
 
-        assertThat(offered(after("", suite))).isEqualTo("Postage-Accept: Shop#sell +120%+1100");
+        assertThat(offered(after("", suite))).isEqualTo("Postage-Accept: Shop#sell +120% and up to 1100 more objects");
         assertThat(after(offered(after("", suite)), suite).exitCode()).isZero();
         assertThat(after(SELL, suite).exitCode()).isEqualTo(3);
         assertThat(after("Postage-Accept: Shop#sell +0%+999999999", suite).exitCode())

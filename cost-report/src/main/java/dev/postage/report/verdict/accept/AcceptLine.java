@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.accept;
 
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.size.Complexity;
 import dev.postage.report.runs.SourceNames;
 import java.math.BigDecimal;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A line of a commit message that accepts an intended cost: {@code Postage-Accept: shop.Sku#valid +700%}.
@@ -29,6 +31,10 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
     private static final Pattern FORM =
             Pattern.compile(START + ":\\h*+(.+)\\h" + NUMBER + "\\h?%(?:" + NUMBER + ")?(?:\\h+([a-z]+))?[\\h`]*");
 
+    /** A line that ends in an amount in words, as in {@code +40% and up to 3 more SQL statements}. */
+    private static final Pattern WITH_AMOUNT =
+            Pattern.compile("(?is)(.+?)(\\hand)?\\hup to ([0-9]{1,30}(?:\\.[0-9]{1,9})?) more ([a-z ]*[a-z])" + END);
+
     /** Whether the text is meant to be such a line, even if it is malformed. */
     public static boolean isIntended(String text) {
         return text.matches(START + ".*");
@@ -36,6 +42,20 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
 
     /** Empty if the text is malformed. */
     public static Optional<AcceptLine> parse(String commit, String text) {
+        Matcher words = WITH_AMOUNT.matcher(text);
+        if (!words.matches()) {
+            return parseShortForm(commit, text);
+        }
+        Optional<MetricType> metric = Stream.of(MetricType.values())
+                .filter(type -> type.plural().equalsIgnoreCase(words.group(4)))
+                .findFirst();
+        Ceiling amount = new Ceiling(BigDecimal.ZERO, new BigDecimal(words.group(3)), metric, Complexity.CONSTANT);
+        return parseShortForm(commit, words.group(1) + (words.group(2) == null ? " +0%" : ""))
+                .filter(line -> metric.isPresent() || words.group(4).equalsIgnoreCase(Ceiling.ANY_METRIC))
+                .map(line -> new AcceptLine(commit, line.cause, line.ceiling.max(amount)));
+    }
+
+    private static Optional<AcceptLine> parseShortForm(String commit, String text) {
         Matcher line = FORM.matcher(text.replaceFirst("(?i)(?<=[%\\d])\\h+and\\h+" + Ceiling.READS + END, " linear")
                 .replaceFirst("(?i)\\h" + Ceiling.READS + END, " +0% linear"));
         if (!line.matches()) {
@@ -44,7 +64,8 @@ public record AcceptLine(String commit, String cause, Ceiling ceiling) {
         BigDecimal percent = new BigDecimal(line.group(2));
         BigDecimal amount = new BigDecimal(Objects.requireNonNullElse(line.group(3), "0"));
         return Complexity.parse(Objects.requireNonNullElse(line.group(4), Complexity.CONSTANT.key()))
-                .map(worst -> new AcceptLine(commit, line.group(1).strip(), new Ceiling(percent, amount, worst)));
+                .map(worst -> new AcceptLine(
+                        commit, line.group(1).strip(), new Ceiling(percent, amount, Optional.empty(), worst)));
     }
 
     /** What a line calls a method, a class or a jar. A lambda goes by its method, and a class has no {@code $} for a shell to expand. */

@@ -93,8 +93,7 @@ public final class Acceptor {
 
     /** The line that accepts a cause. The jars of an upgrade may each have one, for their part of its growth. */
     private Optional<AcceptLine> covering(String cause, List<Excess> all) {
-        Predicate<AcceptLine> coversAll =
-                line -> all.stream().map(Excess::check).allMatch(line.ceiling()::covers);
+        Predicate<AcceptLine> coversAll = line -> all.stream().allMatch(line.ceiling()::covers);
         Ceiling joint = linesFor(cause).map(AcceptLine::ceiling).reduce(Ceiling.NONE, Ceiling::max);
         return Stream.concat(
                         linesFor(cause),
@@ -106,11 +105,10 @@ public final class Acceptor {
     }
 
     private void decide(List<String> group, Optional<AcceptLine> covering, Map<String, List<Excess>> growth) {
-        List<LimitCheck> checks = group.stream()
-                .flatMap(cause -> growth.get(cause).stream())
-                .map(Excess::check)
-                .toList();
-        Ceiling suggested = checks.stream().map(Ceiling::above).reduce(Ceiling.NONE, Ceiling::max);
+        List<Excess> all =
+                group.stream().flatMap(cause -> growth.get(cause).stream()).toList();
+        List<LimitCheck> checks = all.stream().map(Excess::check).toList();
+        Ceiling suggested = all.stream().map(Ceiling::above).reduce(Ceiling.NONE, Ceiling::max);
         for (String cause : group) {
             Excess worst = Collections.max(
                     growth.get(cause),
@@ -118,7 +116,7 @@ public final class Acceptor {
                             Severity.factor(each.check().actual(), each.check().before())));
             Optional<Acceptance.Given> given = covering.or(linesFor(cause)::findFirst)
                     .map(line -> new Acceptance.Given(
-                            line.commit(), line.ceiling().written(checks).replaceFirst("^a ", "")));
+                            line.commit(), line.ceiling().written(checks).replaceFirst("^(a|up to) ", "")));
             byCause.put(
                     cause,
                     new Acceptance(

@@ -8,6 +8,7 @@ import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.accept.Ceiling;
+import dev.postage.report.verdict.accept.Excess;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +86,9 @@ final class LimitOptions {
                 .filter(check -> check.limit().measure().equals(limit.measure())
                         && check.classes().isPresent() == limit.complexity().isPresent())
                 .toList();
-        Ceiling ceiling = replaced.stream().map(Ceiling::above).reduce(Ceiling.NONE, Ceiling::max);
+        Ceiling ceiling = replaced.stream()
+                .map(check -> Ceiling.above(new Excess("", List.of(), check)))
+                .reduce(Ceiling.NONE, Ceiling::max);
         return limit.complexity().isPresent() ? ceiling.complexity().key() : ceiling.toString();
     }
 
