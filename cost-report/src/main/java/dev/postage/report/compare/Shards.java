@@ -11,6 +11,7 @@ import dev.postage.report.compare.suites.ReportedTest;
 import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.Account;
+import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.DocumentException;
 import dev.postage.report.document.MeasuredPlaces;
 import dev.postage.report.document.ReportDocument;
@@ -139,10 +140,20 @@ public final class Shards {
             ShardResult.Request request,
             List<ShardResult.Method> methods,
             ShardResult.Gaps gaps) {
-        ReportDocument report = ShardModules.allowingNewTests(found);
+        ReportDocument report = ShardModules.allowingNewTests(withoutFailingMethods(found));
         List<AcceptLine> lines = CommitMessages.of(request.acceptLines()).lines();
         return new ShardResult(shard, request, lines.isEmpty() ? Optional.empty() : Optional.of(report), methods, gaps)
                 .addTo(new AcceptedReport(report, lines).accepted());
+    }
+
+    /** Whether a changed method fails depends on its calls in all shards. */
+    private static ReportDocument withoutFailingMethods(ReportDocument report) {
+        List<ChangedMethod> methods = ChangedMethod.in(report).stream()
+                .map(method -> method.decided(growth -> Optional.empty()))
+                .toList();
+        return report.upgrade()
+                .map(upgrade -> report.of(upgrade.withChanges(methods, upgrade.queries())))
+                .orElse(report);
     }
 
     /**

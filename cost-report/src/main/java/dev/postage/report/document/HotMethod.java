@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param checked those names that a compared test has covered, its own if any did
  * @param changes all new and changed methods that it may call, with their descriptors
  * @param ran those whose change ran in one of its compared calls
+ * @param trade present in a shard
  */
 public record HotMethod(
         MethodKey method,
@@ -42,7 +43,8 @@ public record HotMethod(
         @OmittedIfEmpty List<String> affected,
         @OmittedIfEmpty List<String> checked,
         @OmittedIfEmpty List<String> changes,
-        @OmittedIfEmpty List<String> ran)
+        @OmittedIfEmpty List<String> ran,
+        Optional<Trade> trade)
         implements Finding {
 
     private static final Comparator<Cost> WORST_FIRST = Comparator.comparing((Cost cost) -> !cost.fails())
@@ -52,6 +54,25 @@ public record HotMethod(
             .thenComparing(cost -> cost.before().isEmpty())
             .thenComparing(Cost::telling, Comparator.reverseOrder())
             .thenComparing(Cost::in);
+
+    /** One that leaves nothing to a merge. */
+    HotMethod(
+            MethodKey method,
+            List<Cost> costs,
+            List<String> affected,
+            List<String> checked,
+            List<String> changes,
+            List<String> ran) {
+        this(method, costs, affected, checked, changes, ran, Optional.empty());
+    }
+
+    /**
+     * What a shard leaves to the merge, which alone knows whether the method saves time over all tests.
+     *
+     * @param addedPs the estimated time that it adds in the shard's tests, in picoseconds; negative if it saves
+     * @param unpaid the costs that fail unless it does
+     */
+    public record Trade(long addedPs, @OmittedIfEmpty List<Cost> unpaid) {}
 
     /**
      * Its cost in one test or endpoint, or on background threads.
@@ -165,7 +186,21 @@ public record HotMethod(
                 sorted(affected),
                 sorted(checked),
                 sorted(changes),
-                sorted(ran));
+                sorted(ran),
+                trade);
+    }
+
+    /** The method of merged shards, given the findings of them all. */
+    HotMethod afterTrades(List<Finding> ofShards) {
+        List<Trade> trades = ofShards.stream()
+                .filter(each -> each.identity().equals(method))
+                .flatMap(each -> ((HotMethod) each).trade.stream())
+                .toList();
+        boolean paid = trades.stream().mapToLong(Trade::addedPs).sum() <= 0;
+        List<Cost> failing = paid
+                ? List.of()
+                : trades.stream().flatMap(each -> each.unpaid.stream()).toList();
+        return new HotMethod(method, both(costs, failing), affected, checked, changes, ran).abridged();
     }
 
     private static List<String> sorted(List<String> names) {
@@ -285,7 +320,8 @@ public record HotMethod(
                         affected,
                         checked,
                         changes,
-                        ran)
+                        ran,
+                        trade)
                 .abridged();
     }
 }

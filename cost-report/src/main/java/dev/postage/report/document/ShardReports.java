@@ -49,7 +49,14 @@ public final class ShardReports {
         Predicate<ChangedCode> kept = code ->
                 !code.key().name().equals("<clinit>") || listed.stream().allMatch(keys -> keys.contains(code.key()));
         Upgrade whole = all.upgrade().orElse(new Upgrade(List.of(), List.of())).withShard(Optional.empty());
-        return all.of(whole)
+        List<Finding> ofShards = parts.values().stream()
+                .flatMap(part -> part.upgrade().stream())
+                .flatMap(upgrade -> upgrade.findings().stream())
+                .toList();
+        List<Finding> traded = whole.findings().stream()
+                .map(finding -> finding instanceof HotMethod hot ? hot.afterTrades(ofShards) : finding)
+                .toList();
+        return all.of(whole.withFindings(traded))
                 .with(
                         all.exitCode(),
                         all.suites().stream()

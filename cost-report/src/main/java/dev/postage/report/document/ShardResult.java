@@ -67,7 +67,7 @@ public record ShardResult(
      * What a method, or one call in it, costs in a {@link MethodWorkload}.
      *
      * @param side the name of one of that workload's maps
-     * @param confirmed whether the method fails there
+     * @param confirmed as in {@link MethodWorkload#confirmed}
      */
     public record Sum(
             String workload,

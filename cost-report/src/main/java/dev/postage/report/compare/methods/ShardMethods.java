@@ -7,6 +7,7 @@ import dev.postage.report.document.ChangedMethod;
 import dev.postage.report.document.ShardResult;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.account.BackgroundRule;
 import dev.postage.report.verdict.account.DoublingRule;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +50,7 @@ public final class ShardMethods {
     /** The table that one run of all their tests would have, the most important method first. */
     public static List<ChangedMethod> merge(List<ShardResult> shards, boolean strict) {
         List<DoublingRule> rules =
-                workloads(shards).stream().map(DoublingRule::new).toList();
+                workloads(shards, strict).stream().map(DoublingRule::new).toList();
         Map<MethodKey, List<ChangedMethod>> rows = shards.stream()
                 .flatMap(shard -> shard.methods().stream())
                 .collect(Collectors.groupingBy(
@@ -66,14 +67,13 @@ public final class ShardMethods {
         }));
     }
 
-    private static Collection<MethodWorkload> workloads(List<ShardResult> shards) {
+    private static Collection<MethodWorkload> workloads(List<ShardResult> shards, boolean strict) {
         Map<String, MethodWorkload> workloads = new LinkedHashMap<>();
         for (ShardResult shard : shards) {
             for (ShardResult.Method method : shard.methods()) {
                 for (ShardResult.Sum sum : method.sums()) {
-                    // growth that one shard has confirmed must not drown in the calls of the others
                     MethodWorkload work = workloads.computeIfAbsent(
-                            sum.workload() + (sum.confirmed() ? shard.id() : ""),
+                            sum.workload(),
                             name -> new MethodWorkload(
                                     sum.workload(),
                                     new HashMap<>(),
@@ -89,6 +89,11 @@ public final class ShardMethods {
                     }
                 }
             }
+        }
+        MethodWorkload background = workloads.get(MethodWorkload.BACKGROUND);
+        if (background != null) {
+            // a shard has only confirmed that a method doubles in its own tests
+            background.confirmed().retainAll(BackgroundRule.suspects(background, strict));
         }
         return workloads.values();
     }

@@ -43,17 +43,21 @@ record HotComparison(SuiteComparison comparison, Experiment experiment) {
                         .ifPresent(later -> questions.add(reader.aboutBackground(later, /* ofOldTests= */ true)));
             }
         }
-        return traded(questions, comparison);
+        // the merge may find that nothing pays for a trade, and it cannot count again
+        return comparison.inShard() ? questions : traded(questions, comparison);
     }
 
-    /** Lets a method's savings in some tests pay for its growth in others. A shard does not know its total. */
+    /** Lets a method's savings in some tests pay for its growth in others. A shard assumes that they do. */
     static List<HotQuestion> traded(List<HotQuestion> questions, SuiteComparison comparison) {
-        if (comparison.strict() || comparison.inShard()) {
+        if (comparison.strict()) {
             return questions;
         }
         Map<MethodKey, Long> addedPs = new HashMap<>();
         questions.forEach(question -> question.samples()
                 .forEach((place, sample) -> addedPs.merge(place.method(), sample.addedPs(), Long::sum)));
+        if (comparison.inShard()) {
+            addedPs.replaceAll((method, own) -> 0L);
+        }
         return questions.stream().map(question -> question.traded(addedPs)).toList();
     }
 

@@ -56,17 +56,21 @@ record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> p
 
     /** The samples of a second run. */
     Map<Place, JudgedSample> in(Recount.Answer answer) throws IOException, LimitException {
-        Map<String, SuiteCost> byEitherName = new HashMap<>(Map.of(first.module(), answer.earlier()));
-        byEitherName.put(first.origin(), answer.earlier());
+        Map<Place, JudgedSample> found = inRows(judged(answer.earlier(), answer.later()), any -> true);
+        if (answer.whole()) {
+            found.putAll(inBackground(SavedMethodCosts.of(Map.of(first.origin(), answer.earlier())), answer.later()));
+        }
+        return found;
+    }
+
+    /** The verdict on a second run of the module at both commits. */
+    ModuleVerdict judged(SuiteCost earlier, SuiteCost later) throws IOException, LimitException {
+        Map<String, SuiteCost> byEitherName = new HashMap<>(Map.of(first.module(), earlier));
+        byEitherName.put(first.origin(), earlier);
         SavedSuites base = comparison.before().recounted(byEitherName);
         Set<String> sameSource = new HashSet<>(first.judge().commit().sameSource());
         sameSource.addAll(ported);
-        ModuleJudge judge = comparison.judgeOf(first.module(), base, answer.later(), sameSource);
-        Map<Place, JudgedSample> found = inRows(ModuleVerdict.of(first.module(), judge), any -> true);
-        if (answer.whole()) {
-            found.putAll(inBackground(base.methodCosts(), answer.later()));
-        }
-        return found;
+        return ModuleVerdict.of(first.module(), comparison.judgeOf(first.module(), base, later, sameSource));
     }
 
     /** The samples in those rows of a run that did the same work on both sides. */
@@ -88,7 +92,7 @@ record HotSamples(SuiteComparison comparison, ModuleVerdict first, Set<String> p
         return samples;
     }
 
-    private static boolean doesSameWork(JudgedTest row, ModuleVerdict run) {
+    static boolean doesSameWork(JudgedTest row, ModuleVerdict run) {
         return run.verdict().account().doesSameWork(row)
                 && (row.cost().row().kind() != RowKind.TEST
                         || row.runsBefore() == row.cost().allRuns().runs());

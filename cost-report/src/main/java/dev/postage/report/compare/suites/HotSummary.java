@@ -8,23 +8,49 @@ import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.document.HotCosts;
 import dev.postage.report.document.HotMethod;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.LimitException;
+import dev.postage.report.verdict.hot.HotSample;
 import dev.postage.report.verdict.hot.JudgedSample;
+import dev.postage.report.verdict.suite.HotTrades;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes each hot method for the report. */
-record HotSummary(SuiteComparison comparison, List<JudgedSample> samples) {
+/**
+ * Describes each hot method for the report.
+ *
+ * @param traded the {@code answered} questions after all trades
+ */
+record HotSummary(SuiteComparison comparison, List<HotQuestion> answered, List<HotQuestion> traded) {
     static HotSummary of(SuiteComparison comparison, List<HotQuestion> answered) {
-        return new HotSummary(
-                comparison,
-                // a second run may have replaced samples whose growth was chance
-                HotComparison.traded(answered, comparison).stream()
-                        .flatMap(each -> each.samples().values().stream())
-                        .toList());
+        // a second run may have replaced samples whose growth was chance
+        return new HotSummary(comparison, answered, HotComparison.traded(answered, comparison));
+    }
+
+    /** The verdict on some rows, once the trades of the hot methods in them are allowed. */
+    JudgedSuite verdictOn(RowQuestion rows) throws IOException, LimitException {
+        Map<MethodKey, List<HotSample>> trades = traded.stream()
+                .filter(hot ->
+                        hot.first().module().equals(rows.first().module()) && hot.ofOldTests() == rows.ofOldTests())
+                .flatMap(hot -> hot.samples().values().stream())
+                .filter(judged -> !comparison.strict()
+                        && judged.isTrade()
+                        && judged.sample().row().isPresent())
+                .map(JudgedSample::sample)
+                .collect(Collectors.groupingBy(
+                        sample -> sample.row().orElseThrow().cost().method()));
+        return trades.isEmpty() ? rows.verdict() : new HotTrades(trades).applyTo(rows.verdict());
+    }
+
+    boolean fails() {
+        return traded.stream().flatMap(hot -> hot.samples().values().stream()).anyMatch(JudgedSample::fails);
     }
 
     List<HotMethod> methods() {
@@ -40,9 +66,7 @@ record HotSummary(SuiteComparison comparison, List<JudgedSample> samples) {
 
     /** @param atBase the methods that ran together there */
     private HotMethod describe(HotPath path, List<Set<MethodKey>> atBase) {
-        List<JudgedSample> own = samples.stream()
-                .filter(each -> each.sample().path().method().equals(path.method()))
-                .toList();
+        List<JudgedSample> own = samplesOf(path, traded);
         List<HotMethod.Cost> costs = own.isEmpty()
                 ? HotCosts.measured(path.method(), comparison.now().suites().values())
                         .costs()
@@ -73,8 +97,26 @@ record HotSummary(SuiteComparison comparison, List<JudgedSample> samples) {
                         namesOf(
                                 changes,
                                 edited ->
-                                        own.stream().anyMatch(it -> it.sample().ranChangeIn(edited))))
+                                        own.stream().anyMatch(it -> it.sample().ranChangeIn(edited))),
+                        comparison.inShard() && !comparison.strict() ? Optional.of(tradeOf(path)) : Optional.empty())
                 .abridged();
+    }
+
+    private static List<JudgedSample> samplesOf(HotPath path, List<HotQuestion> questions) {
+        return questions.stream()
+                .flatMap(each -> each.samples().values().stream())
+                .filter(each -> each.sample().path().method().equals(path.method()))
+                .toList();
+    }
+
+    private HotMethod.Trade tradeOf(HotPath path) {
+        List<JudgedSample> own = samplesOf(path, answered);
+        return new HotMethod.Trade(
+                own.stream().mapToLong(JudgedSample::addedPs).sum(),
+                own.stream()
+                        .filter(each -> each.fails() && !each.traded(0).fails())
+                        .map(HotSummary::costOf)
+                        .toList());
     }
 
     /** Only then can a test be merged first: the base has the callee, and a call of the hot method can get to it. */

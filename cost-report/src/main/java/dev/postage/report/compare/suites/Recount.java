@@ -188,10 +188,23 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
 
     /** Growth outside the changed code is more often chance, and two ways to confirm it would double its odds. */
     private static boolean canRunAlone(JudgedTest row, JudgedSuite verdict) {
-        return (row.cost().row().kind() == RowKind.TEST || row.cost().isSetUp())
+        return isInTestClass(row.cost())
                 && verdict.causes().stream()
                         .noneMatch(
                                 cause -> cause.unmeasured().contains(row.cost().method()));
+    }
+
+    private static boolean isInTestClass(TestCost row) {
+        return row.row().kind() == RowKind.TEST || row.isSetUp();
+    }
+
+    /** The classes that run these rows; empty if whole modules must. */
+    static Set<String> classesOf(List<TestCost> rows) {
+        return rows.stream().allMatch(Recount::isInTestClass)
+                ? ReportedTest.classesOf(rows.stream()
+                        .map(row -> new ReportedTest("", row.method().className(), ""))
+                        .toList())
+                : Set.of();
     }
 
     /** Any test may feed the background, so it needs the same tests of whole modules on both sides. */
@@ -204,10 +217,9 @@ record Recount(SuiteComparison comparison, Experiment experiment) {
 
     private Experiment.Result run(Plan plan, List<ModuleVerdict> modules, List<JudgedTest> rows)
             throws LaunchException, IOException, InterruptedException {
-        Set<String> classes = ReportedTest.classesOf(rows.stream()
-                .filter(row -> plan.round() == Round.CLASSES)
-                .map(row -> new ReportedTest("", row.cost().method().className(), ""))
-                .toList());
+        Set<String> classes = plan.round() == Round.CLASSES
+                ? classesOf(rows.stream().map(JudgedTest::cost).toList())
+                : Set.of();
         String why = classes.isEmpty() ? "to confirm a higher cost among all tests" : "to confirm a higher cost";
         Experiment.Tests tests = new Experiment.Tests(why, modules, classes, Set.of());
         if (plan.oldTests()) {

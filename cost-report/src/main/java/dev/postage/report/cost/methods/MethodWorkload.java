@@ -1,5 +1,6 @@
 package dev.postage.report.cost.methods;
 
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Set;
  * @param after on the later side, in that same work
  * @param all on the later side, including new and edited tests
  * @param allBefore on the earlier side, including the tests that are edited or gone
- * @param confirmed the methods that fail because their growth on other threads has repeated
+ * @param confirmed the methods whose growth on other threads, which fails them, or whose gain in the tests has repeated
  */
 public record MethodWorkload(
         String name,
@@ -26,6 +27,9 @@ public record MethodWorkload(
 
     /** The name of the threads that work for no test or request. Their number of calls may depend on timing. */
     public static final String BACKGROUND = "background threads";
+
+    /** Fewer saved instructions say too little about speed to be worth a second run. */
+    public static final int GAIN_PERCENT = 10;
 
     /** A workload that is either compared whole or not at all. */
     public MethodWorkload(
@@ -51,6 +55,23 @@ public record MethodWorkload(
     /** Whether the work that both sides did runs a method on either of them. */
     public boolean compares(MethodKey method) {
         return before(method).calls() + after(method).calls() > 0;
+    }
+
+    /** Whether a method runs clearly fewer instructions, in as many calls, of which as many throw. */
+    public boolean looksCheaper(MethodKey method) {
+        MethodCost old = before(method);
+        return old.calls() > 0
+                && old.calls() == after(method).calls()
+                && growth(method).extra(InclusiveCost.THROWN) == 0
+                && Math.round(100.0
+                                * growth(method).instructions()
+                                / old.total().instructions())
+                        <= -GAIN_PERCENT;
+    }
+
+    /** Whether that is no chance. A scenario is counted repeatedly in any case. */
+    public boolean isCheaper(MethodKey method) {
+        return looksCheaper(method) && !isBackground() && (!name.equals(TESTS) || confirmed.contains(method));
     }
 
     /** How much more a method costs in total. */

@@ -39,12 +39,13 @@ record PlainPass(ReportDocument report, PatchCoverage coverage) {
     private Optional<Text> movement() {
         List<ChangedMethod> compared = compared();
         Optional<Text> gain = compared.stream()
-                .filter(method -> isCheaper(method.costs().get(0)))
+                .filter(method ->
+                        method.costs().get(0).gain() && hasFallen(method.costs().get(0)))
                 .findFirst()
                 .map(method -> name(method).then(" is " + -method.costs().get(0).percent() + " % cheaper"));
         Optional<Text> growth = growth(compared.stream()
                         .filter(method -> method.costs().get(0).hasGrown()
-                                && !isCheaper(method.costs().get(0)))
+                                && !hasFallen(method.costs().get(0)))
                         .toList())
                 .or(this::notice)
                 .map(clause -> clause.then(", but within the limits"));
@@ -52,7 +53,7 @@ record PlainPass(ReportDocument report, PatchCoverage coverage) {
                 .reduce((one, other) -> one.then("; ").then(other));
     }
 
-    private static boolean isCheaper(ChangedMethod.Compared cost) {
+    private static boolean hasFallen(ChangedMethod.Compared cost) {
         return cost.percent() <= -PatchCoverage.NOTABLE_PERCENT && !cost.readsMoreRows();
     }
 

@@ -80,6 +80,11 @@ public record BaseCommit(
         return costsIn(row).map(Map::keySet).orElse(Set.of());
     }
 
+    /** The instructions of a method in all runs of a row at that commit. */
+    public long instructionsOf(MethodKey method, TestCost row) {
+        return costsIn(row).map(costs -> costs.get(method)).orElse(Counts.ZERO).instructions();
+    }
+
     Optional<Map<MethodKey, Counts>> costsIn(TestCost row) {
         return Optional.ofNullable(rows.get(nameOf(row)))
                 .map(costs -> costs.apply(row.allRuns().runs()));

@@ -10,8 +10,10 @@ import dev.postage.report.cost.methods.MethodCost;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
+import dev.postage.report.verdict.Origin;
 import dev.postage.report.verdict.Rule;
 import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.change.OwnGrowth;
@@ -78,12 +80,17 @@ public final class HotRules {
             "Without `--strict`, more instructions, objects or bytes are a notice if the call's estimated time falls.",
             it -> !it.strict && it.metric() instanceof Metric && HotTime.added(it.sample) < 0);
 
-    static final Rule<Trade> FASTER_OVERALL = new Rule<>(
+    public static final Rule<Trade> FASTER_OVERALL = new Rule<>(
             "faster overall",
-            "Without `--strict` or shards, they are also a notice if the method's estimated time over all tests does"
+            "Without `--strict`, they are also a notice if the method's estimated time over all tests does"
                     + " not rise. The call's instructions may at most double, and its time may double or grow by "
                     + TRADE_FLOOR_NS + " ns.",
             HotRules::isFairTrade);
+
+    public static final Rule<TradingRow> HOT_TRADE = new Rule<>(
+            "hot trade",
+            "A test only gets a notice if it keeps its wide limits apart from what those two kinds of trade add.",
+            it -> it.row.grown().stream().allMatch(it::keepsOtherwise));
 
     static final Rule<Growth> OTHER_MIX = new Rule<>(
             "other mix",
@@ -118,6 +125,7 @@ public final class HotRules {
             OTHER_MIX,
             HOT_THREAD,
             FASTER_OVERALL,
+            HOT_TRADE,
             NOT_REPEATED);
 
     /** Why growth passes with a notice, by the name of the rule. Any other excuse is that it may be chance. */
@@ -144,7 +152,23 @@ public final class HotRules {
     }
 
     /** @param addedPs the sum of {@link HotTime#added} over all samples of the method */
-    record Trade(HotSample sample, List<LimitCheck> broken, long addedPs) {}
+    public record Trade(HotSample sample, List<LimitCheck> broken, long addedPs) {}
+
+    /** A row that breaks a wide limit, with those of its samples that {@linkplain JudgedSample#isTrade are trades}. */
+    public record TradingRow(JudgedTest row, List<HotSample> trades) {
+        /** Only the largest trade counts, because one hot method may be part of another. */
+        private boolean keepsOtherwise(LimitCheck check) {
+            MetricId metric = check.limit().measure().id();
+            // a method's bytes take each object to be as small as possible, but a row's are measured
+            long unseenBytes = metric == Metric.BYTES ? MethodCost.SMALLEST_OBJECT_BYTES : 0;
+            double excess = Severity.added(check).doubleValue() - OwnGrowth.allowedGrowth(check);
+            return check.limit().origin() instanceof Origin.BuiltIn
+                    && metric instanceof Metric
+                    && trades.stream()
+                            .anyMatch(trade -> trade.growth(metric) + unseenBytes * trade.growth(Metric.BLOCKS)
+                                    >= excess * row.cost().allRuns().runs());
+        }
+    }
 
     /** One limit in two runs of both commits. It was broken in the first. */
     record Runs(LimitCheck first, LimitCheck second) {}

@@ -91,6 +91,11 @@ public record JudgedSample(HotSample sample, List<LimitCheck> broken, Optional<S
                 : this;
     }
 
+    /** Whether it passes, and its call is faster or other tests pay for it. A strict gate knows no trades. */
+    public boolean isTrade() {
+        return !fails() && (addedPs() < 0 || rule.equals(Optional.of(HotRules.FASTER_OVERALL.name())));
+    }
+
     /** Keeps the broken limits that a second run of both commits confirms. One that keeps all limits replaces it. */
     public JudgedSample after(JudgedSample second) {
         List<LimitCheck> confirmed = broken.stream()

@@ -43,12 +43,11 @@ final class ShardsTest {
     /**
      * The cases of the table with several tests, except those whose tests share a background thread or an endpoint.
      * If a test without counts at the base is alone in its shard, that shard has lost the module, which never passes.
-     * A shard also asks for the old versions of edited tests that one run can do without, and does not let a hot
-     * method trade one test against another.
+     * A shard also asks for the old versions of edited tests that one run can do without.
      */
     static Stream<Arguments> cases() throws IOException {
         return VerdictTableTest.cases()
-                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint|faster overall).*"))
+                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint).*"))
                 .filter(each ->
                         !each.get()[1].toString().matches("(?=.*verdict=exit 0).*base=a\\b[^;]*(lost|overflows);.*"))
                 .filter(each -> !each.get()[1].toString().matches("(?=.*then runs=nothing).*m0=\\w+ edited.*"))
@@ -75,31 +74,39 @@ final class ShardsTest {
         assertThat(merge(shards).exitCode()).isEqualTo(exitCode);
     }
 
-    @Test
-    void confirmedGrowthOnABackgroundThreadStillFailsBesideABusierShard() throws Exception {
-        String busy = "; b=1k thread:m0x20=9000k";
-        ReportDocument merged = merge(shards(Map.of(
-                "change", "m0+", "base", "a=1k thread:m0x20=2k" + busy, "now", "a=1k thread:m0x20=900k" + busy)));
+    /** A doubling may drown in the calls of another shard, or only be large enough together with it. */
+    @ParameterizedTest
+    @CsvSource({
+        "m0x20=2k, m0x20=900k, m0x20=9000k, m0x20=9000k, 0",
+        "m0x20=2k, m0x20=900k, m0x20=9k, m0x20=9k, 3",
+        "m0x1000=100k, m0x1000=700k, m0x1000=101k, m0x1000=701k, 3",
+        "m0x1000=100k, m0x1000=500k, m0x1000=101k, m0x1000=501k, 0"
+    })
+    void aMethodOnBackgroundThreadsIsJudgedByItsCallsInAllShards(
+            String firstBefore, String firstNow, String secondBefore, String secondNow, int exitCode) throws Exception {
+        Map<String, String> script = Map.of(
+                "change", "m0+",
+                "base", "a=1k thread:" + firstBefore + "; b=1k thread:" + secondBefore,
+                "now", "a=1k thread:" + firstNow + "; b=1k thread:" + secondNow);
+        List<ReportDocument> shards = shards(script);
 
-        assertThat(merged.exitCode()).isEqualTo(3);
-        assertThat(new Account(merged).acceptances())
-                .extracting(Acceptance::cause)
-                .containsExactly("Cart#m0");
+        assertThat(shards).extracting(ReportDocument::exitCode).containsOnly(0);
+        assertThat(merge(shards).exitCode()).isEqualTo(exitCode);
+        assertThat(essentials(merge(shards))).isEqualTo(essentials(new ScriptedBuilds(folder, script).compare()));
     }
 
-    @Test
-    void aShardDoesNotTradeBecauseAnotherMayOutweighItsSaving() throws Exception {
-        Map<String, String> script = Map.of(
+    @ParameterizedTest
+    @CsvSource({"8000, 0", "8801, 3"})
+    void onlyTheMergeDecidesWhetherATradeIsPaidFor(String saving, int exitCode) throws Exception {
+        List<ReportDocument> shards = shards(Map.of(
                 "change", "m0+",
                 "hot", "m0",
                 "base", "a=100k m0=1000; b=100k m0=9000",
-                "now", "a=100k m0=1200; b=100k m0=8000");
+                "now", "a=100k m0=1200; b=100k m0=" + saving));
 
-        assertThat(new ScriptedBuilds(folder, script).compare().exitCode()).isZero();
-        assertThat(new ScriptedBuilds(folder, script)
-                        .compare(Shard.parse("1/2"))
-                        .exitCode())
-                .isEqualTo(3);
+        assertThat(shards).extracting(ReportDocument::exitCode).containsOnly(0);
+        assertThat(TerminalReport.render(shards.get(0), false)).contains("The merge fails that, unless it saves");
+        assertThat(merge(shards).exitCode()).isEqualTo(exitCode);
     }
 
     @Test
@@ -269,6 +276,23 @@ final class ShardsTest {
         assertThat(merge(shards(script)).exitCode()).isEqualTo(exitCode);
     }
 
+    @Test
+    void aStrictMergeNamesANewLockInItsLine() throws Exception {
+        ReportDocument merged = merge(shards(Map.of(
+                "change",
+                "m0",
+                "options",
+                "strict",
+                "base",
+                "a=100k m0x50=5k",
+                "now",
+                "a=100k m0x50=5k locks=50 shared=49")));
+
+        assertThat(new Account(merged).acceptances())
+                .extracting(Acceptance::suggested)
+                .containsExactly("up to 2 more shared locks");
+    }
+
     @ParameterizedTest
     @CsvSource({"+150%, 3", "+400%, 0"})
     void oneLineMustAcceptTheGrowthInEveryShard(String ceiling, int exitCode) throws Exception {
@@ -354,9 +378,11 @@ final class ShardsTest {
 
     private static List<Object> essentials(ReportDocument report) {
         Account account = new Account(report);
+        String methods = ChangedMethod.in(report).toString();
         return List.of(
                 report.exitCode(),
-                ChangedMethod.in(report),
+                // a run that fails confirms no gain, but a shard that passes does
+                report.exitCode() == 0 ? methods : methods.replace("gain=true", "gain=false"),
                 Set.copyOf(account.uncheckedMethods()),
                 Set.copyOf(account.acceptances()),
                 report.suites().stream()

@@ -177,8 +177,15 @@ public final class ChangedMethodSections {
                 && (cost.readsMoreRows() || reading.contains(method.cause()) || (queried && !reading.isEmpty()))) {
             return Cell.number("reads more");
         }
-        return Cell.number(new ChangedMethodWords(method).change(cost))
-                .in(cost.percent() < 0 ? Tone.IMPROVED : Tone.PLAIN);
+        // a report that fails has not counted its gains again
+        if (report.exitCode() == 0
+                && cost.percent() <= -MethodWorkload.GAIN_PERCENT
+                && !cost.gain()
+                && cost.in().equals(MethodWorkload.TESTS)) {
+            return Cell.number(
+                    cost.after().calls() == cost.before().orElseThrow().calls() ? "unconfirmed" : "other calls");
+        }
+        return Cell.number(new ChangedMethodWords(method).change(cost)).in(cost.gain() ? Tone.IMPROVED : Tone.PLAIN);
     }
 
     private static String perCall(ChangedMethod.Compared cost, ToLongFunction<ChangedMethod.Totals> metric) {

@@ -20,6 +20,7 @@ import dev.postage.report.document.text.Numbers;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.hot.HotRules;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ public final class HotSections {
                         .limit(1)
                         .forEach(cost -> addRow(table, method, cost, mark(method, cost), all)));
         Content others = table.rows().isEmpty() ? new Content() : new Content().add(table.withoutEmptyColumns());
-        others.items(Tone.PLAIN, notices(all));
+        others.items(Tone.PLAIN, notices(all, ShardResult.in(report).isPresent()));
         others.items(Tone.WARNING, excuses(all));
         // another shard's tests may well check them
         if (ShardResult.in(report).isEmpty()) {
@@ -134,14 +135,16 @@ public final class HotSections {
                 : Text.of(cost.varies() ? "varies" : "accepted").in(Tone.WARNING);
     }
 
-    private static List<String> notices(List<HotMethod> all) {
+    private static List<String> notices(List<HotMethod> all, boolean inShard) {
         return all.stream()
                 .flatMap(method -> method.costs().stream()
                         .limit(1)
                         .flatMap(cost -> cost.notice().stream()
                                 .map(reason -> nameAmong(all, method) + " has grown in "
                                         + ShortNames.withoutPackage(cost.in())
-                                        + ". That passes without --strict, because "
+                                        + (inShard && cost.rule().orElseThrow().equals(HotRules.FASTER_OVERALL.name())
+                                                ? ". The merge fails that, unless "
+                                                : ". That passes without --strict, because ")
                                         + reason + ".")))
                 .toList();
     }
