@@ -50,6 +50,7 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         List<HotQuestion> hot = new HotComparison(comparison, experiment).questions(first, old, mayRun, findings);
         Recount.Questions asked = questions(old, hot, onOtherThreads);
         Recount.Questions answers = mayRun ? new Recount(comparison, experiment).settle(asked) : asked;
+        HotSummary hotMethods = HotSummary.of(comparison, answers.ofHotMethods());
         Map<String, JudgedSuite> verdicts = new LinkedHashMap<>();
         for (RowQuestion question : answers.ofRows()) {
             String module = question.first().module();
@@ -57,10 +58,10 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
                     module,
                     question.ofOldTests()
                             ? new SameTestVerdict(
-                                            question.verdict(),
+                                            hotMethods.verdictOn(question),
                                             old.trials().get(module).replaced())
                                     .applyTo(verdicts.get(module))
-                            : question.verdict());
+                            : hotMethods.verdictOn(question));
         }
         BackgroundSuspects suspects = answers.background();
         MethodWorkload compared = suspects.applyTo(onOtherThreads);
@@ -69,14 +70,21 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
         noteUnsettled(answers, suspects).ifPresent(findings.notes()::add);
         noteOldVersions(old, verdicts, findings);
         if (!comparison.hot().all().isEmpty()) {
-            findings.addAll(HotSummary.of(comparison, answers.ofHotMethods()).methods());
+            findings.addAll(hotMethods.methods());
         }
         first.stream()
                 .filter(module -> comparison.inShard()
                         && module.verdict().isCompared()
                         && !new Suspects(module.changes()).unlinked().isEmpty())
                 .forEach(module -> findings.modulesWithSuspects().add(module.module()));
-        return new Settled(verdicts, List.of(inTests(verdicts, old), compared));
+        MethodWorkload tests = inTests(verdicts, old);
+        boolean mayPass = mayRun
+                && !hotMethods.fails()
+                && verdicts.values().stream()
+                        .allMatch(verdict -> verdict.suspects().isEmpty());
+        return new Settled(
+                verdicts,
+                List.of(mayPass ? new GainCheck(comparison, experiment, first, old).applyTo(tests) : tests, compared));
     }
 
     private OldVersions oldVersions() throws IOException, LimitException, InterruptedException {
@@ -107,13 +115,15 @@ record OpenQuestions(SuiteComparison comparison, List<ModuleVerdict> first, Expe
                 .values()
                 .forEach(trial -> ofRows.add(
                         RowQuestion.about(trial.old(), trial.replaced()::containsKey, /* ofOldTests= */ true)));
-        Set<MethodKey> methods = BackgroundRule.suspects(onOtherThreads, comparison.strict());
+        // only the merge can tell whether a doubling is large enough to fail, and it cannot count again
+        boolean anyDoubling = comparison.strict() || comparison.inShard();
+        Set<MethodKey> methods = BackgroundRule.suspects(onOtherThreads, anyDoubling);
         List<ModuleVerdict> modules = new BackgroundCosts(comparison.edits()).running(methods, first);
         return new Recount.Questions(
                 ofRows,
                 hot,
                 BackgroundSuspects.of(
-                        methods, modules.stream().map(ModuleVerdict::verdict).toList(), comparison.strict()),
+                        methods, modules.stream().map(ModuleVerdict::verdict).toList(), anyDoubling),
                 modules,
                 mayRun ? Optional.empty() : Optional.of("a test or module fails, so nothing ran again"));
     }
