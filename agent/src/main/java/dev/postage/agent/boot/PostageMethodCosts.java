@@ -5,7 +5,7 @@ import jdk.internal.vm.annotation.Stable;
 
 /**
  * Reports the project's methods, and all counted work, to the current thread's {@link PostageMethodMeter}. A thread has
- * none during one-time work and while it is muted. A test runner's thread has none between its tests and their set-up.
+ * none during one-time work and while it is muted.
  */
 public final class PostageMethodCosts {
     /** Whether this JVM has meters at all. */
@@ -124,7 +124,7 @@ public final class PostageMethodCosts {
 
     /** Gives a thread its own meter when it first runs main code for no test or request. Null if it gets none. */
     private static PostageMethodMeter startBackground(PostageThread state) {
-        if (!state.runsTests && state.primaryCounters == null && state.sheet == null && state.oneTimeDepth == 0) {
+        if (state.primaryCounters == null && state.sheet == null && state.oneTimeDepth == 0) {
             PostageThread muted = PostageThreads.mute();
             try {
                 PostageThreads.hooks.backgroundBegins(state);

@@ -133,14 +133,16 @@ public final class PostageScaffolding {
     }
 
     /**
-     * A method begins that runs before or after each test. Calls nest.
+     * A method begins that runs before or after tests. Calls nest. A static initialiser has begun one-time work before,
+     * which only applies to its counts if a test or another set-up has caused it.
      *
+     * @param self null for a static method
      * @param method its first slot
      * @param container whether it is instead a framework's method that runs a container of tests
      */
     public static void setUpBegins(Object self, int classNumber, int method, boolean container) {
         PostageThread state = PostageThreads.current();
-        boolean inBackground = state.ownMeter != null && state.ownMeter.top > 0;
+        boolean inBackground = !state.runsTests && state.ownMeter != null && state.ownMeter.top > 0;
         boolean outermost = state.setUpDepth++ == 0 && state.primaryCounters == null && state.sheet == null;
         if (outermost && !inBackground && PostageMethodCosts.on) {
             PostageThread muted = PostageThreads.mute();

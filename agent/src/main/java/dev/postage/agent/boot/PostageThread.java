@@ -34,7 +34,7 @@ public final class PostageThread extends PostageLock {
     /** Totals the main code that it runs for no test or request; null if there has been none. */
     public PostageMethodMeter ownMeter;
 
-    /** Whether it is a test runner's, whose work between the tests is done only once. */
+    /** Whether it is a test runner's, on which set-up may begin inside other code, such as a rule. */
     public boolean runsTests;
 
     /** How many methods that do one-time work are on the stack, outside tests and requests. */

@@ -137,7 +137,7 @@ public final class InvocationCosts {
 
     private void enters(PostageThread state, int classNumber, InvocationStatistics point, PostageSuspendCall call) {
         if (point.kind == ServiceCounts.Kind.TEST && call == null) {
-            background.excludeThread(state);
+            state.runsTests = true;
         }
         if (PostageSeeds.on && point.kind == ServiceCounts.Kind.TEST && (call == null || call.cost == null)) {
             PostageSeeds.restart(state, point.nextSeed());

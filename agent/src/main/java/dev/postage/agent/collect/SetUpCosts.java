@@ -12,7 +12,7 @@ import dev.postage.agent.collect.totals.InvocationCost;
 import dev.postage.agent.collect.totals.SheetPool;
 
 /**
- * Measures the methods that run before or after each test, and the containers that are no coroutines. Their counts then
+ * Measures the methods that run before or after tests, and the containers that are no coroutines. Their counts then
  * return to the thread, so that all other totals of a counts file still include them. Thread-safe; callers must be
  * muted.
  */

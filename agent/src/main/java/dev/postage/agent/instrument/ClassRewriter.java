@@ -92,7 +92,7 @@ final class ClassRewriter extends ClassVisitor {
         if (body == Intrinsics.Body.COUNTED) {
             MethodPlan plan = new MethodPlan(scan.context(), facts, access, name, descriptor, false);
             if (meters.isPresent() && fallback.splits(name, descriptor)) {
-                plan.callbacks().meterIn(meters.get(), plan.constructor() && declaresTests());
+                plan.callbacks().meterIn(meters.get(), name.startsWith("<") && declaresTests());
             }
             MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
             probes = withRepeats(probes, plan);

@@ -47,12 +47,23 @@ public final class Scaffolding {
             Lorg/junit/Before; Lorg/junit/After; Lorg/junit/jupiter/api/BeforeEach; Lorg/junit/jupiter/api/AfterEach;
             Lorg/testng/annotations/BeforeMethod; Lorg/testng/annotations/AfterMethod;
             Lio/cucumber/java/Before; Lio/cucumber/java/After; Lnet/jqwik/api/lifecycle/BeforeTry;
+            Lorg/junit/BeforeClass; Lorg/junit/AfterClass;
+            Lorg/junit/jupiter/api/BeforeAll; Lorg/junit/jupiter/api/AfterAll;
+            Lorg/testng/annotations/BeforeClass; Lorg/testng/annotations/AfterClass;
+            Lorg/testng/annotations/BeforeGroups; Lorg/testng/annotations/AfterGroups;
+            Lorg/testng/annotations/BeforeTest; Lorg/testng/annotations/AfterTest;
+            Lorg/testng/annotations/BeforeSuite; Lorg/testng/annotations/AfterSuite;
+            Lio/cucumber/java/BeforeAll; Lio/cucumber/java/AfterAll;
+            Lnet/jqwik/api/lifecycle/BeforeContainer; Lnet/jqwik/api/lifecycle/AfterContainer;
             """);
 
     private static final ClassPattern[] FIXTURE_NAMES = patterns("*Test* *IT *Spec Abstract* *Base* *Support *Fixture");
 
-    /** Those of JUnit 3 and Spock. */
-    private static final String SET_UP_NAMES = words("setUp tearDown setup cleanup $spock_initializeFields");
+    /** Those of JUnit 3, Spock, JUnit 4's rules and Jupiter's extensions. */
+    private static final String SET_UP_NAMES = words("""
+            setUp tearDown setup cleanup setupSpec cleanupSpec $spock_initializeFields $spock_initializeSharedFields
+            before after starting finished beforeAll afterAll beforeEach afterEach
+            """);
 
     /** Each is named in full, because a project may call a package of its own {@code logging}. */
     private static final ClassPattern[] LOGGING_LIBRARIES = patterns("""
@@ -110,7 +121,7 @@ public final class Scaffolding {
         return matches(FORWARDING, owner);
     }
 
-    /** Whether an instance method of the test code runs before or after each test. Annotations are descriptors. */
+    /** Whether a method of the test code runs before or after tests. Annotations are descriptors. */
     public static boolean isSetUp(Set<String> annotations, String name) {
         for (String annotation : annotations) {
             if (has(SET_UP_ANNOTATIONS, annotation)) {

@@ -172,10 +172,8 @@ public final class AgentHooks extends PostageHooks {
 
     @Override
     protected void backgroundBegins(PostageThread state) {
-        state.runsTests = state.thread == main;
-        if (!state.runsTests) {
-            points.background.addThread(state);
-        }
+        state.runsTests |= state.thread == main;
+        points.background.addThread(state);
     }
 
     @Override

@@ -72,7 +72,12 @@ final class ScaffoldingTest {
     @ParameterizedTest
     @CsvSource({
         "Lorg/junit/jupiter/api/BeforeEach;, prepare, true",
-        "Lorg/junit/jupiter/api/BeforeAll;, prepare, false",
+        "Lorg/junit/jupiter/api/BeforeAll;, prepare, true",
+        "Lorg/junit/AfterClass;, stop, true",
+        "Lorg/testng/annotations/BeforeSuite;, start, true",
+        "Lorg/testng/annotations/DataProvider;, prices, false",
+        ", setupSpec, true",
+        ", before, true",
         "Lorg/junit/jupiter/api/Test;, setUp, false",
         ", setUp, true",
         ", setUpShop, false"

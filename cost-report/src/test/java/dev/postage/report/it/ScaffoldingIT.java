@@ -30,6 +30,11 @@ final class ScaffoldingIT {
                 public static int size(org.h2.util.IntArray items) { return items.size(); }
                 public static void prepare() { for (int i = 0; i < 500; i++) {} }
                 public static void start() { for (int i = 0; i < 900; i++) {} }
+                public static void startOnce() { for (int i = 0; i < 900; i++) {} }
+                public static void inStatic() { for (int i = 0; i < 600; i++) {} }
+                public static void inHelperClass() { for (int i = 0; i < 600; i++) {} }
+                public static void inTearDown() { for (int i = 0; i < 600; i++) {} }
+                public static void inCondition() { for (int i = 0; i < 600; i++) {} }
                 public static void route() { for (int i = 0; i < 700; i++) {} }
                 public static void inBody() { for (int i = 0; i < 600; i++) {} }
                 public static void inInit() { for (int i = 0; i < 600; i++) {} }
@@ -49,7 +54,13 @@ final class ScaffoldingIT {
             import org.junit.jupiter.api.*;
             class StockTest {
                 static final BlockingQueue<CountDownLatch> QUEUE = new LinkedBlockingQueue<>();
+                static { Stock.inStatic(); }
+                static class HelperTest { static { Stock.inHelperClass(); } static void use() {} }
+                static String shop = "open";
+                @AfterAll static void stop() { if (shop != null) { Stock.inTearDown(); shop = null; } }
+                static boolean enabled() { Stock.inCondition(); return true; }
                 @BeforeAll static void start() {
+                    HelperTest.use();
                     Stock.start();
                     Thread broker = new Thread(() -> {
                         try {
@@ -63,7 +74,7 @@ final class ScaffoldingIT {
                     { Stock.prepare(); }
                     @BeforeEach void prepare() { Stock.prepare(); }
                     static boolean started;
-                    @BeforeEach void startOnce() { if (!started) { Stock.start(); started = true; } }
+                    @BeforeEach void startOnce() { if (!started) { Stock.startOnce(); started = true; } }
                     @RepeatedTest(3) void sends() throws Exception {
                         CountDownLatch done = new CountDownLatch(1);
                         QUEUE.add(done);
@@ -101,7 +112,7 @@ final class ScaffoldingIT {
                         }));
                     });
                 }
-                @Test void prints() { Stock.print(); }
+                @org.junit.jupiter.api.condition.EnabledIf("enabled") @Test void prints() { Stock.print(); }
                 @Test void queries() throws Exception {
                     var sql = java.sql.DriverManager.getConnection("jdbc:h2:mem:").createStatement();
                     for (int i = 0; i < 5; i++) sql.execute("call 2");
@@ -253,13 +264,22 @@ final class ScaffoldingIT {
         assertThat(suite.lines().orElseThrow().costliest())
                 .map(line -> line.cost().method() + " " + line.calls() + " "
                         + line.cost().counts().instructions())
-                .contains("prepare 6 " + 6 * 2_506, "route 3 " + 3 * 3_506)
-                .noneMatch(line -> line.startsWith("start"));
+                .contains("prepare 6 " + 6 * 2_506, "route 3 " + 3 * 3_506, "start 1 " + 4_506)
+                .noneMatch(line -> line.startsWith("startOnce") || line.startsWith("inHelperClass"));
     }
 
     @ParameterizedTest
-    @CsvSource({"inBody, 1", "inInit, 1", "inContainer, 7", "inLeaf, 3", "inFactory, 5"})
-    void countsEachCallInAContainerOrItsTestsOnce(String method, long calls) {
+    @CsvSource({
+        "inBody, 1",
+        "inInit, 1",
+        "inContainer, 7",
+        "inLeaf, 3",
+        "inFactory, 5",
+        "inStatic, 1",
+        "inTearDown, 1",
+        "inCondition, 1"
+    })
+    void countsEachCallInAndAroundTheTestsOnce(String method, long calls) {
         assertThat(suite.lines().orElseThrow().costliest())
                 .map(line -> line.cost().method() + " " + line.calls() + " "
                         + line.cost().counts().instructions())

@@ -28,16 +28,6 @@ public final class BackgroundMeters {
         state.methodMeter = state.ownMeter;
     }
 
-    /** The current thread begins a test, so whatever else it runs is the one-time set-up of tests. */
-    public void excludeThread(PostageThread state) {
-        state.runsTests = true;
-        if (state.ownMeter != null && state.ownMeter.top == 0) {
-            state.ownMeter.clear();
-            state.ownMeter.ended = true;
-            state.ownMeter = null;
-        }
-    }
-
     /** Takes over the meter of a slice that has outlived its owner, except for what that owner was charged. */
     public synchronized void adopt(PostageSlice slice, CodeUse charged) {
         if (slice.sheet != null && slice.sheet.ownMeter != null && !slice.adopted) {

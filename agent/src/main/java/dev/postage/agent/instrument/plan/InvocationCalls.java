@@ -30,9 +30,13 @@ public final class InvocationCalls {
         CounterCalls.call(mv, DELIVERIES, "generatedTestBegins", "(Ljava/lang/Object;II)V"); // (empty)
     }
 
-    /** Stack: unchanged; a method begins that runs around each test, or that runs a container of tests. */
-    static void setUpBegins(MethodVisitor mv, int method, boolean container) {
-        mv.visitVarInsn(Opcodes.ALOAD, 0); // this
+    /** Stack: unchanged; a method begins that runs around tests, or that runs a container of tests. */
+    static void setUpBegins(MethodVisitor mv, boolean isStatic, int method, boolean container) {
+        if (isStatic) {
+            mv.visitInsn(Opcodes.ACONST_NULL); // null for this
+        } else {
+            mv.visitVarInsn(Opcodes.ALOAD, 0); // this
+        }
         CounterCalls.slot(mv, CounterCalls.NO_PAGE, method); // this, class, method
         CounterCalls.push(mv, container ? 1 : 0); // this, class, method, container
         CounterCalls.call(mv, MeteredClass.SCAFFOLDING, "setUpBegins", "(Ljava/lang/Object;IIZ)V"); // (empty)

@@ -40,7 +40,8 @@ public final class MeteredClass {
 
     /** Empty for a method that only forwards calls, runs once, or cannot report an exception. */
     public Optional<Row> rowOf(MethodPlan plan) {
-        if (plan.direct() || plan.name().equals("<clinit>") || (plan.access() & Opcodes.ACC_BRIDGE) != 0) {
+        boolean runsOnce = plan.name().equals("<clinit>") && detail != Detail.TESTS;
+        if (plan.direct() || runsOnce || (plan.access() & Opcodes.ACC_BRIDGE) != 0) {
             return Optional.empty();
         }
         if (!isMainCode()) {
@@ -59,13 +60,12 @@ public final class MeteredClass {
         return detail == Detail.METHODS || detail == Detail.CALLS;
     }
 
-    /** Whether a method runs around each test, as the constructor of a class that declares tests does. */
+    /** Whether a method runs around tests, as the initialisers of a class that declares some do. */
     boolean isSetUp(MethodPlan plan, boolean declaresTests) {
         return detail == Detail.TESTS
-                && (plan.access() & Opcodes.ACC_STATIC) == 0
                 && plan.facts().calls > 0
                 && !plan.facts().thisOverwritten
-                && (plan.constructor()
+                && (plan.name().startsWith("<")
                         ? declaresTests || Scaffolding.mayHoldFixtures(plan.className())
                         : Scaffolding.isSetUp(plan.facts().annotations, plan.name()));
     }
@@ -204,11 +204,17 @@ public final class MeteredClass {
 
         /** Test code that sets a static flag or reference after reading it is starting something once. */
         void usesField(MethodVisitor mv, int opcode, String field, String descriptor) {
-            if (detail == Detail.TESTS && opcode == Opcodes.GETSTATIC && "LZ".indexOf(descriptor.charAt(0)) >= 0) {
+            if (opcode == Opcodes.GETSTATIC && "LZ".indexOf(descriptor.charAt(0)) >= 0 && mayStartOnce()) {
                 staticsRead.add(field);
             } else if (opcode == Opcodes.PUTSTATIC && staticsRead.contains(field)) {
                 CounterCalls.call(mv, SCAFFOLDING, "startsOnce", "()V");
             }
+        }
+
+        /** The set-up of a class keeps all its state in static fields. */
+        private boolean mayStartOnce() {
+            boolean ofClass = (plan.access() & Opcodes.ACC_STATIC) != 0 && isSetUp(plan, /* declaresTests= */ true);
+            return detail == Detail.TESTS && !ofClass;
         }
 
         private void beforeTestsCall(MethodVisitor mv, String owner, boolean isStatic) {

@@ -142,7 +142,7 @@ public final class MethodCallbacks {
 
     private void meterBegins(MethodVisitor mv) {
         if (setUp) {
-            InvocationCalls.setUpBegins(mv, plan.slot(), container);
+            InvocationCalls.setUpBegins(mv, (access & Opcodes.ACC_STATIC) != 0, plan.slot(), container);
         }
         if (meter.isPresent()) {
             meter.get().begins(mv);

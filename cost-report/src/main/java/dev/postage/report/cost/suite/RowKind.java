@@ -7,6 +7,6 @@ public enum RowKind {
     LISTENER,
     JOB,
 
-    /** A method that runs before or after each test of a class. */
+    /** A method that runs before or after each test of a class, or all of them. */
     SET_UP
 }

@@ -55,20 +55,17 @@ record ProductionReader(
                 .collect(Collectors.toSet());
         Stream<TestCost> setUps = production.setUps().stream()
                 .filter(setUp -> setUp.details().problem().isEmpty())
-                .flatMap(setUp -> {
+                .map(setUp -> {
                     TestCost row = row(setUp, "");
-                    if (!isSharedByTests(row, byClass.getOrDefault(topClass.apply(row), List.of()))) {
-                        return Stream.of(row);
-                    }
                     // a spec's constructor declares its tests
-                    return specs.contains(setUp.counts().className())
-                            ? Stream.of(row(setUp, ProductionCounts.CONTAINER))
-                            : Stream.empty();
+                    boolean container = specs.contains(setUp.counts().className())
+                            && isSharedByTests(row, byClass.getOrDefault(topClass.apply(row), List.of()));
+                    return container ? row(setUp, ProductionCounts.CONTAINER) : row;
                 });
         return Stream.concat(tests, setUps);
     }
 
-    /** The constructor of a test instance that several tests share does one-time work, as does that of a helper. */
+    /** Whether it is the constructor of a test instance that several tests share. */
     private static boolean isSharedByTests(TestCost setUp, List<TestCost> rows) {
         long runs = rows.stream()
                 .filter(setUp::prepares)
