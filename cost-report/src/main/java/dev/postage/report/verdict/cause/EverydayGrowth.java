@@ -55,11 +55,13 @@ final class EverydayGrowth {
         long runs = tests.stream()
                 .mapToLong(row -> row.test().cost().allRuns().runs())
                 .sum();
+        // the set-up of a class runs less often than its tests
+        long setUps = Math.min(runs, setUp.test().cost().allRuns().runs());
         return runs > 0
                 && setUp.grown().stream().allMatch(check -> {
                     MetricId metric = check.limit().measure().id();
-                    long earlier = metric.of(before) + Math.round(runs * setUp.meanBefore(metric));
-                    long later = metric.of(now) + Math.round(runs * OwnGrowth.value(check.actual()));
+                    long earlier = metric.of(before) + Math.round(setUps * setUp.meanBefore(metric));
+                    long later = metric.of(now) + Math.round(setUps * OwnGrowth.value(check.actual()));
                     return Allowance.of((Bound.Growth) check.limit().bound(), new Amount(earlier, runs))
                             .permits(new Amount(later, runs));
                 });
