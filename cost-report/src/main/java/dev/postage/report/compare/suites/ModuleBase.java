@@ -54,14 +54,17 @@ record ModuleBase(
 
     /**
      * Follows a test whose method is gone to its only namesake, in a nested class or with other parameters, or else to
-     * the test that it was {@linkplain RewrittenTests rewritten} into.
+     * the test that it was {@linkplain RewrittenTests moved or rewritten} into.
      */
     private static Map<String, String> moves(Set<String> before, SuiteCost suite, TestCodeUse testCode) {
         Set<String> present =
                 suite.tests().stream().map(BaseCommit::nameOf).collect(Collectors.toCollection(HashSet::new));
         Set<String> added = new TreeSet<>(present);
         added.removeAll(before);
-        suite.code().methods().stream()
+        // a disabled class is not even loaded
+        Stream.concat(
+                        suite.code().methods().stream(),
+                        suite.code().files().built().stream().flatMap(type -> type.methods().stream()))
                 .filter(MethodCode::ofTests)
                 .forEach(method ->
                         present.add(TestCost.nameOf(method.key()) + method.key().descriptor()));

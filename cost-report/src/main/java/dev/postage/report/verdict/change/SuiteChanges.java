@@ -44,7 +44,7 @@ public final class SuiteChanges {
         this.baseline = baseline;
         this.now = suite.cost();
         this.inlined = inlined;
-        this.code = byMethods ? withNewCode(sameSource) : CodeDiff.between(baseline.code(), now.code());
+        this.code = byMethods ? withNewCode(sameSource, suite.tests()) : CodeDiff.between(baseline.code(), now.code());
         this.reach =
                 new ChangeReach(code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), byMethods);
         baseline.changedResources(now)
@@ -53,7 +53,7 @@ public final class SuiteChanges {
     }
 
     /** A new method is a change wherever it runs, even in a new class. Merely declaring it changes nothing. */
-    private List<CodeChange> withNewCode(Set<String> sameSource) {
+    private List<CodeChange> withNewCode(Set<String> sameSource, List<JudgedTest> rows) {
         List<CodeChange> all = new ArrayList<>(CodeDiff.between(baseline.code(), now.code(), false));
         Set<MethodKey> unknown = now.code().methods().stream()
                 .map(MethodCode::key)
@@ -64,6 +64,11 @@ public final class SuiteChanges {
                     .filter(change -> unknown.contains(change.key()))
                     .forEach(all::add);
         }
+        // a test that has moved to a new class may have another fixture there
+        rows.stream()
+                .filter(row ->
+                        row.runsBefore() > 0 && unknown.contains(row.cost().method()))
+                .forEach(row -> all.add(addedTest(row.cost().method())));
         all.removeIf(change -> change.ofTests() && inlined.isUnedited(change.key()));
         inlined.functions()
                 .sorted(Comparator.comparing(CodeChange::key))
@@ -77,6 +82,11 @@ public final class SuiteChanges {
                 .forEach(recompiled::add);
         all.removeIf(change -> recompiled.contains(change.key().className()));
         return all;
+    }
+
+    private static CodeChange addedTest(MethodKey test) {
+        return new CodeChange(
+                CodeChange.Kind.ADDED, test, "", 0, /* ofTests= */ true, false, Optional.empty(), Optional.empty());
     }
 
     /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */

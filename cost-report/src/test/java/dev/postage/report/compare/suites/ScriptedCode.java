@@ -96,6 +96,9 @@ record ScriptedCode(Set<String> changes) {
             String source = test.is("random") ? "util/concurrent/ThreadLocalRandom" : "security/SecureRandom";
             type.visitField(0, "source", "Ljava/" + source + ";", null, null);
         }
+        if (test.is("removed")) {
+            return type.toByteArray();
+        }
         MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "runs", "()V", null, null);
         String constant = test.name() + (test.is("edited") || test.is("recompiled"));
         if (test.is("inlines")) {
@@ -103,7 +106,7 @@ record ScriptedCode(Set<String> changes) {
             type.visitSource(file, SOURCE_MAP.formatted(file, test.className()));
             of(test.number("inlines") == 2 ? "m0" : "").write(method, lineOf("runs"), constant, "~");
         } else {
-            of("").write(method, lineOf("runs"), constant, "");
+            of("").write(method, lineOf("runs"), constant, test.is("movable") ? "+" : "");
         }
         return type.toByteArray();
     }

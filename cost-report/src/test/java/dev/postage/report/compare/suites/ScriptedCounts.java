@@ -36,7 +36,7 @@ record ScriptedCounts(ScriptedCode main, Path testClasses, Optional<Long> outsid
     /** Returns a new subfolder with the file. */
     Path write(List<ScriptedTest> tests, Path folder) throws IOException {
         List<ScriptedTest> counted = tests.stream()
-                .filter(test -> !test.is("skipped") && !test.is("lost"))
+                .filter(test -> !test.is("skipped") && !test.is("lost") && !test.is("removed"))
                 .toList();
         Map<CodeCounts.Unit, Integer> units = new LinkedHashMap<>();
         List<CodeCounts.Point> details = counted.stream()

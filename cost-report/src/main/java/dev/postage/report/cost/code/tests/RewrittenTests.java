@@ -1,10 +1,12 @@
 package dev.postage.report.cost.code.tests;
 
 import dev.postage.report.cost.code.changes.ProjectCode;
+import dev.postage.report.cost.code.classes.ClassIndex;
 import dev.postage.report.cost.code.classes.CompiledClass;
-import dev.postage.report.cost.code.classes.MethodCode;
 import dev.postage.report.cost.code.classes.MethodDigester;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.SourceNames;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,13 +16,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Finds the tests that were renamed and edited at once. The old version of such a test will run on the new code, and a
- * deleted one must not. So the new test must be in the same class, and make every call of the old one that could have
+ * Finds the tests that were moved to another class, or renamed and edited at once. The old version of such a test will
+ * run on the new code, and a deleted one must not. So the new test must make every call of the old one that could have
  * an effect.
  */
 public final class RewrittenTests {
@@ -33,60 +38,127 @@ public final class RewrittenTests {
 
     private RewrittenTests() {}
 
+    /** @param extraCalls how many calls only the new test makes */
+    private record Candidate(String old, String now, int extraCalls) {
+        boolean hasSameName() {
+            return methodOf(old).equals(methodOf(now));
+        }
+
+        boolean hasSameClass() {
+            return classOf(old).equals(classOf(now));
+        }
+    }
+
     /** The successor of each test that has one. All are named like {@code shop.TillTest.adds()V}. */
     public static Map<String, String> match(TestCodeUse base, Set<String> gone, ProjectCode now, Set<String> added) {
         Map<String, String> successors = new HashMap<>();
         if (gone.isEmpty() || added.isEmpty()) {
             return successors;
         }
-        Map<String, Set<String>> calls = callsByMethod(now);
-        calls.keySet().retainAll(added);
-        Set<String> harmless = harmlessCalls(now);
-        for (String old : gone) {
-            Set<String> needed = new HashSet<>(base.calls().getOrDefault(old, Set.of()));
-            needed.removeAll(harmless);
-            calls.keySet().stream()
-                    .filter(test -> !needed.isEmpty() && classOf(test).equals(classOf(old)))
-                    .filter(test ->
-                            !successors.containsValue(test) && calls.get(test).containsAll(needed))
-                    .min(Comparator.comparingInt(test -> calls.get(test).size()))
-                    .ifPresent(test -> successors.put(old, test));
+        List<Candidate> candidates = candidates(effectsOf(gone, base.calls()), effectsOf(added, callsByMethod(now)));
+        candidates.sort(Comparator.comparing((Candidate each) -> !each.hasSameName())
+                .thenComparing(each -> !each.hasSameClass())
+                .thenComparingInt(Candidate::extraCalls));
+        Set<String> taken = new HashSet<>();
+        for (Candidate each : candidates) {
+            if (!successors.containsKey(each.old()) && taken.add(each.now())) {
+                successors.put(each.old(), each.now());
+            }
         }
         return successors;
     }
 
-    /** The {@linkplain MethodCode#calls() tokens} of what each test method calls, also in its lambdas. */
+    private static List<Candidate> candidates(Map<String, Set<String>> gone, Map<String, Set<String>> added) {
+        List<Candidate> candidates = new ArrayList<>();
+        gone.forEach((old, needed) -> added.forEach((test, made) -> {
+            if (!needed.isEmpty() && made.containsAll(needed)) {
+                candidates.add(new Candidate(old, test, made.size() - needed.size()));
+            }
+        }));
+        return candidates;
+    }
+
+    /** The calls that leave the test code, for each of these tests that is a method of its class. */
+    private static Map<String, Set<String>> effectsOf(Set<String> tests, Map<String, Set<String>> calls) {
+        Map<String, Set<String>> effects = new TreeMap<>();
+        for (String test : tests) {
+            if (calls.containsKey(test)) {
+                Set<String> reached = new HashSet<>();
+                follow(test, calls, reached);
+                reached.removeIf(calls::containsKey);
+                effects.put(test, reached);
+            }
+        }
+        return effects;
+    }
+
+    private static void follow(String call, Map<String, Set<String>> calls, Set<String> reached) {
+        if (reached.add(call)) {
+            calls.getOrDefault(call, Set.of()).forEach(next -> follow(next, calls, reached));
+        }
+    }
+
+    /** What each method of the test code calls: its helpers and lambdas by their names, and the rest as tokens. */
     static Map<String, Set<String>> callsByMethod(ProjectCode code) {
-        List<MethodCode> tests =
-                code.methods().stream().filter(MethodCode::ofTests).toList();
-        Map<MethodKey, MethodKey> owners = code.files()
-                .owners(tests.stream()
-                        .map(MethodCode::key)
-                        .filter(key -> key.name().contains("lambda$"))
-                        .toList());
+        ClassIndex tests = ClassIndex.of(
+                code.files().loaded().stream().filter(CompiledClass::ofTests).map(CompiledClass::bytes));
         Map<String, Set<String>> calls = new TreeMap<>();
-        for (MethodCode method : tests) {
-            MethodKey key = owners.getOrDefault(method.key(), method.key());
-            calls.computeIfAbsent(key.className() + "." + key.name() + key.descriptor(), any -> new TreeSet<>())
-                    .addAll(method.calls());
+        for (String name : tests.names()) {
+            ClassNode type = tests.find(name).orElseThrow();
+            for (MethodNode method : type.methods) {
+                Set<String> callees = new TreeSet<>();
+                for (MethodKey callee : calleesOf(method)) {
+                    if (!HARMLESS.matcher(callee.className()).matches()) {
+                        callees.add(identify(callee, tests));
+                    }
+                }
+                if (method.name.equals("<init>") && SourceNames.isAnonymous(name)) {
+                    // such a class is part of the test that creates it, like a lambda
+                    type.methods.forEach(each -> callees.add(nameOf(type, each)));
+                }
+                calls.put(nameOf(type, method), callees);
+            }
         }
         return calls;
     }
 
-    /** A token is only a digest, so a call is known to be harmless if any of today's tests still makes it. */
-    private static Set<String> harmlessCalls(ProjectCode code) {
-        return code.files().loaded().stream()
-                .filter(CompiledClass::ofTests)
-                .flatMap(type -> type.parse().methods.stream())
-                .flatMap(method -> Stream.of(method.instructions.toArray()))
-                .filter(MethodInsnNode.class::isInstance)
-                .map(MethodInsnNode.class::cast)
-                .filter(call -> HARMLESS.matcher(call.owner).matches())
-                .map(call -> MethodDigester.tokenOfCall(new MethodKey(call.owner, call.name, call.desc)))
-                .collect(Collectors.toSet());
+    /** Their classes have internal names. */
+    private static List<MethodKey> calleesOf(MethodNode method) {
+        List<MethodKey> callees = new ArrayList<>();
+        for (AbstractInsnNode instruction : method.instructions) {
+            if (instruction instanceof MethodInsnNode call) {
+                callees.add(new MethodKey(call.owner, call.name, call.desc));
+            } else if (instruction instanceof InvokeDynamicInsnNode lambda
+                    && lambda.bsmArgs.length > 1
+                    && lambda.bsmArgs[1] instanceof Handle body) {
+                callees.add(new MethodKey(body.getOwner(), body.getName(), body.getDesc()));
+            }
+        }
+        return callees;
+    }
+
+    private static String identify(MethodKey callee, ClassIndex tests) {
+        for (ClassNode type : tests.lineage(callee.className()).toList()) {
+            for (MethodNode method : type.methods) {
+                if (method.name.equals(callee.name()) && method.desc.equals(callee.descriptor())) {
+                    return nameOf(type, method);
+                }
+            }
+        }
+        // a call of an inherited method names the caller's class, which a move changes
+        String owner = tests.has(callee.className()) ? "" : callee.className();
+        return MethodDigester.tokenOfCall(new MethodKey(owner, callee.name(), callee.descriptor()));
+    }
+
+    private static String nameOf(ClassNode type, MethodNode method) {
+        return type.name.replace('/', '.') + "." + method.name + method.desc;
     }
 
     private static String classOf(String test) {
         return test.substring(0, test.lastIndexOf('.'));
+    }
+
+    private static String methodOf(String test) {
+        return test.substring(test.lastIndexOf('.'), test.lastIndexOf('('));
     }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,8 @@ final class RewrittenTestsTest {
             import static org.junit.jupiter.api.Assertions.*;
             class Till { static int add() { return 1; } static void wipe() {} }
             class Other { void asserts() { assertEquals(1, 1); assertTrue(true); } }
-            class %s { void %s() { %s } }
+            class Parent { void viaParent() { Till.wipe(); } }
+            class %s extends Parent { void %s() { %s } void viaOwnHelper() { Till.add(); } }
             """;
 
     @TempDir
@@ -40,7 +42,13 @@ final class RewrittenTestsTest {
             one in an old lambda  | Till.add(); assertAll(() -> Till.wipe());| A | assertAll(() -> Till.add());                   | false
             a dropped side effect | Till.add(); java.io.File.listRoots();    | A | Till.add();                                    | false
             only assertions       | assertTrue(true);                        | A | assertTrue(true); Till.add();                  | false
-            another class         | Till.add();                              | B | Till.add();                                    | false
+            another class         | Till.add();                              | B | Till.add();                                    | true
+            a helper that moves   | viaOwnHelper();                          | B | viaOwnHelper();                                | true
+            an inherited helper   | viaParent();                             | B | viaParent();                                   | true
+            an inlined helper     | viaOwnHelper();                          | B | Till.add();                                    | true
+            a dropped helper      | viaOwnHelper(); viaParent();             | B | viaOwnHelper();                                | false
+            a method reference    | assertAll(Till::wipe); Till.add();       | B | Till.add();                                    | false
+            an anonymous class    | Till.add(); new Object() { void run() { Till.wipe(); } }; | B | Till.add();                   | false
             """)
     void followsATestOnlyIfItsSuccessorDoesAllThatItDid(
             String story, String old, String type, String body, boolean same) throws IOException {
@@ -49,7 +57,20 @@ final class RewrittenTestsTest {
 
         assertThat(RewrittenTests.match(base, Set.of("A.adds()V"), now, Set.of(type + ".addsOne()V")))
                 .as(story)
-                .isEqualTo(same ? Map.of("A.adds()V", "A.addsOne()V") : Map.of());
+                .isEqualTo(same ? Map.of("A.adds()V", type + ".addsOne()V") : Map.of());
+    }
+
+    @Test
+    void prefersANamesakeToTheTestWithTheFewestOtherCalls() throws IOException {
+        String old = "void adds() { Till.add(); } void sums() { Till.add(); }";
+        String moved = "void adds(int price) { Till.add(); Till.wipe(); } void totals() { Till.add(); }";
+        TestCodeUse base =
+                TestCodeUse.of(List.of(compile("base", SOURCE.formatted("C", "idle", "") + "class A {" + old + "}")));
+        ProjectCode now = compile("now", SOURCE.formatted("C", "idle", "") + "class B { class In {" + moved + "} }");
+
+        assertThat(RewrittenTests.match(
+                        base, Set.of("A.adds()V", "A.sums()V"), now, Set.of("B$In.adds(I)V", "B$In.totals()V")))
+                .isEqualTo(Map.of("A.adds()V", "B$In.adds(I)V", "A.sums()V", "B$In.totals()V"));
     }
 
     private ProjectCode compile(String name, String source) throws IOException {
@@ -57,7 +78,8 @@ final class RewrittenTestsTest {
                 Sources.compile(folder.resolve(name), System.getProperty("java.class.path"), Map.of("All", source));
         List<CompiledClass> classes = new ArrayList<>();
         for (Path file : FileTree.files(output, "*.class")) {
-            classes.add(CompiledClass.of(Files.readAllBytes(file), true).orElseThrow());
+            boolean ofTests = !file.endsWith("Till.class");
+            classes.add(CompiledClass.of(Files.readAllBytes(file), ofTests).orElseThrow());
         }
         return new ProjectCode(
                 classes.stream().flatMap(type -> type.methods().stream()).toList(),
