@@ -213,6 +213,7 @@ public record SavedMethodCosts(
                 .map(text -> List.of(text.split(" ", 0)))
                 .forEach(words -> add(words, Long.parseLong(words.get(0)), successors, sums.allBefore()));
         dropUnmeasured(sums, verdicts.values());
+        sums.after().keySet().removeIf(key -> !sums.allBefore().containsKey(key) && ranUnmeasured(bases.values(), key));
         return sums;
     }
 
@@ -248,6 +249,14 @@ public record SavedMethodCosts(
                     .filter(method -> !sums.all().containsKey(method))
                     .forEach(sums.before()::remove);
         }
+    }
+
+    /** Such a method must not seem new either, if it was the base that ran it. */
+    private static boolean ranUnmeasured(Collection<ModuleBase> bases, MethodKey method) {
+        return bases.stream()
+                .flatMap(base -> base.baseline().stream())
+                .map(saved -> saved.code().costOf(method))
+                .anyMatch(cost -> cost.instructions() > 0 && cost.extra(InclusiveCost.ENTRIES) == 0);
     }
 
     /** Empty unless the row ran as often at this commit, or is a set-up method that further tests only repeat. */
