@@ -53,9 +53,17 @@ public record ChangedMethod(
      * @param before empty if new or edited tests do most of its work, and the rest has not grown
      * @param moved whether it has doubled only by taking over work from the changed methods that call it
      * @param uncompared its cost in all tests of the earlier side; present if most of its work could not be compared
+     * @param mayHaveGrown whether its tests on that side could not be compared, and its calls now cost more
      */
     public record Compared(
-            String in, Optional<Totals> before, Totals after, boolean moved, Optional<Totals> uncompared) {
+            String in,
+            Optional<Totals> before,
+            Totals after,
+            boolean moved,
+            Optional<Totals> uncompared,
+
+            @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean mayHaveGrown) {
         /** Whether it ran on both sides. */
         public boolean ranTwice() {
             return before.filter(old -> old.calls() > 0).isPresent() && after.calls() > 0;

@@ -28,7 +28,8 @@ final class ChangedMethodTest {
                 Optional.of(new Totals(100, 10_000, 70, 1, 0, 0)),
                 new Totals(100, instructions, objects, statements, 0, 0),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
 
         assertThat(cost.hasGrown()).as(story).isEqualTo(grown);
     }

@@ -119,7 +119,8 @@ final class FindingTest {
                 Optional.of(new ChangedMethod.Totals(10, 10_000, 0, 0, 0, 0)),
                 new ChangedMethod.Totals(10, 30_000, 0, 0, 0, 0),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
         return new ChangedMethod(
                 CODE,
                 List.of(cost),

@@ -116,7 +116,8 @@ final class CompareMethodsIT {
                         Optional.of(new Totals(calls, before, 0, 0, 0, 0)),
                         new Totals(calls, after, 0, 0, 0, 0),
                         name.equals("inner"),
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 
     @Test

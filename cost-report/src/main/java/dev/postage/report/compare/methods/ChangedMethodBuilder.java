@@ -126,7 +126,8 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 rule.isMoved(key),
                 new ComparedWork(work, key).isTooSmall()
                         ? Optional.of(ChangedMethod.Totals.of(work.allBefore().get(key)))
-                        : Optional.empty());
+                        : Optional.empty(),
+                new ComparedWork(work, key).mayHaveGrown());
     }
 
     /** A small part of a method's work can show that it has grown, but not that it is cheaper or the same. */

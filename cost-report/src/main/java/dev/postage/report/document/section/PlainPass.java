@@ -78,7 +78,10 @@ record PlainPass(ReportDocument report, PatchCoverage coverage) {
     private Optional<String> nothingCompared() {
         boolean onlyMethods = report.measured().isEmpty()
                 && report.upgrade().filter(upgrade -> upgrade.jars().isEmpty()).isPresent();
-        if (!onlyMethods || coverage.checked() > 0 || !compared().isEmpty()) {
+        boolean ranTwice = coverage.rows().stream()
+                .anyMatch(row ->
+                        row.cost().flatMap(ChangedMethod.Compared::uncompared).isPresent());
+        if (!onlyMethods || coverage.checked() > 0 || !compared().isEmpty() || ranTwice) {
             return Optional.empty();
         }
         if (coverage.rows().isEmpty()) {

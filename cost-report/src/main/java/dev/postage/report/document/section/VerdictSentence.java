@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  */
 record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
     private static final int ERROR_WIDTH = 80;
+    private static final String UNCOMPARED_GROWTH = "a changed method costs more, in tests that cannot be compared";
 
     /** Without a full stop. */
     Text text() {
@@ -77,7 +78,13 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
                 .map(Text::of)
                 .or(() -> ofFindings(finding -> true, false))
                 .or(() -> outsideRows(growth -> true))
-                .or(this::editedGrowth);
+                .or(this::editedGrowth)
+                .or(this::uncomparedGrowth);
+    }
+
+    private Optional<Text> uncomparedGrowth() {
+        boolean grown = coverage.unchecked().stream().anyMatch(PatchCoverage.Row::mayHaveGrown);
+        return grown ? Optional.of(Text.of(UNCOMPARED_GROWTH)) : Optional.empty();
     }
 
     private Optional<Text> outsideRows(Predicate<LargeGrowth> chosen) {
@@ -204,6 +211,9 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
         }
         if (Finding.in(report).stream().anyMatch(Finding::lacksCheck)) {
             return "a hot method was not checked";
+        }
+        if (account.hasUnexplainedGrowth()) {
+            return UNCOMPARED_GROWTH;
         }
         boolean required =
                 report.suites().stream().anyMatch(suite -> suite.checked().required());

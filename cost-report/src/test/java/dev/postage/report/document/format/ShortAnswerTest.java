@@ -245,7 +245,8 @@ final class ShortAnswerTest {
                 before.map(old -> new ChangedMethod.Totals(1, old, 0, 0, 0, 0)),
                 new ChangedMethod.Totals(1, now, 0, 0, 0, 0),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
         ChangedCode code = new ChangedCode(
                 kind, type, Optional.of(name), Optional.of(descriptor), Optional.of("Till.java"), Optional.of(7));
         methods.add(new ChangedMethod(
