@@ -8,6 +8,7 @@ import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
+import dev.postage.report.verdict.MethodGap;
 import dev.postage.report.verdict.MethodGrowth;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Waiver;
@@ -67,6 +68,7 @@ public record Account(ReportDocument report) {
                 changedLibraries,
                 checkedNothing(),
                 uncheckedCode().stream().map(ChangedCode::key).collect(Collectors.toSet()),
+                hasUnexplainedGrowth(),
                 Finding.in(report).stream().anyMatch(Finding::lacksCheck),
                 !benchmarksOverBudget().isEmpty());
         List<String> rules = policy.overruling(report.outcome());
@@ -157,6 +159,23 @@ public record Account(ReportDocument report) {
     /** The changed methods that no {@link MethodEvidence} checks. */
     public List<ChangedCode> uncheckedMethods() {
         return withoutRepeats(uncheckedCode());
+    }
+
+    /**
+     * Whether a method has lost the tests that could compare it, and now costs more. Tests that fail or vary can explain
+     * that, and an edited test that has grown gets a notice of its own.
+     */
+    public boolean hasUnexplainedGrowth() {
+        Set<MethodKey> noticed = report.suites().stream()
+                .flatMap(suite -> suite.checked().notChecked().stream())
+                .flatMap(row -> row.growth().stream())
+                .map(growth -> growth.code().key())
+                .collect(Collectors.toSet());
+        Set<MethodGap> excuses = Set.of(MethodGap.FAILING_TESTS, MethodGap.VARYING_TESTS);
+        return PatchCoverage.of(report).unchecked().stream()
+                .filter(PatchCoverage.Row::mayHaveGrown)
+                .anyMatch(row -> !excuses.contains(row.gap().orElseThrow())
+                        && !noticed.contains(row.code().key()));
     }
 
     private List<ChangedCode> uncheckedCode() {

@@ -50,10 +50,17 @@ public record PatchCoverage(List<Row> rows) {
             return method.flatMap(own -> own.costs().stream().findFirst());
         }
 
+        /** Whether its tests at the base could not be compared, and its calls now cost more. */
+        public boolean mayHaveGrown() {
+            return method.stream().flatMap(own -> own.costs().stream()).anyMatch(ChangedMethod.Compared::mayHaveGrown);
+        }
+
         private int rank() {
             boolean moved = cost().filter(cost -> Math.abs(cost.percent()) >= NOTABLE_PERCENT)
                     .isPresent();
-            if (moved || method.filter(ChangedMethod::needsAttention).isPresent()) {
+            if (moved
+                    || mayHaveGrown()
+                    || method.filter(ChangedMethod::needsAttention).isPresent()) {
                 return 0;
             }
             return BOILERPLATE.contains(code.method().orElse("")) ? 3 : gap.isPresent() && !isNew ? 1 : 2;

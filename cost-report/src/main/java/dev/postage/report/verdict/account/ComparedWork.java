@@ -8,6 +8,14 @@ import dev.postage.report.verdict.cause.Shares;
 
 /** Weighs the part of a changed method's work that both sides did against all that either did. */
 public record ComparedWork(MethodWorkload work, MethodKey method) {
+    /** The default limit on a test's instructions, which a call must keep if its test cannot be compared. */
+    static final int MAX_GROWTH_PERCENT = 30;
+
+    static final int MAX_ADDED = 2_000;
+
+    /** A further check of an argument may well be a third of a tiny method. */
+    static final int MAX_ADDED_PER_CALL = 50;
+
     /** Whether the method was compared in at least half of its work on each side. */
     public boolean isMostOfBothSides() {
         return work.after(method).calls() > 0 && coversBase() && isMostOf(work.after(method), today());
@@ -21,6 +29,20 @@ public record ComparedWork(MethodWorkload work, MethodKey method) {
         return work.allBefore().containsKey(method)
                 && work.all().containsKey(method)
                 && !(coversBase() && (isMostOf(work.after(method), today()) || hasCallsOfSimilarSize()));
+    }
+
+    /**
+     * Whether most of the method's earlier work could not be compared, and its calls now cost more. The reason may be
+     * other input, or a regression.
+     */
+    public boolean mayHaveGrown() {
+        if (!isTooSmall() || coversBase()) {
+            return false;
+        }
+        MethodCost before = work.allBefore().get(method);
+        double added = perCall(today()) - perCall(before);
+        return added > Math.max(MAX_ADDED_PER_CALL, perCall(before) * MAX_GROWTH_PERCENT / 100)
+                && added * Math.min(before.calls(), today().calls()) > MAX_ADDED;
     }
 
     private boolean coversBase() {

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param changedLibraries the artifact IDs of the libraries in which the two sides differ
  * @param checkedNothing whether a check was asked for, and no row has a result
  * @param uncheckedMethods the changed methods that were not checked
+ * @param unexplainedGrowth whether one of those {@linkplain ComparedWork#mayHaveGrown may have grown}, and its tests
+ *     do not explain that
  * @param uncheckedHotMethod whether a hot method may call changed code, and was not checked
  * @param skippedBenchmarks whether benchmarks that the change can reach were left out to save time
  */
@@ -27,6 +29,7 @@ public record ExitPolicy(
         Set<String> changedLibraries,
         boolean checkedNothing,
         Set<MethodKey> uncheckedMethods,
+        boolean unexplainedGrowth,
         boolean uncheckedHotMethod,
         boolean skippedBenchmarks) {
     static final Rule<ExitPolicy> MISSING_TESTS = new Rule<>(
@@ -46,6 +49,13 @@ public record ExitPolicy(
             "skipped benchmarks",
             "A benchmark that the change can reach was left out to save time.",
             ExitPolicy::skippedBenchmarks);
+
+    public static final Rule<ExitPolicy> LOST_COMPARISON = new Rule<>(
+            "lost comparison",
+            "A changed method's tests are gone or cannot be compared, and its calls now cost over "
+                    + ComparedWork.MAX_GROWTH_PERCENT + " % more: over " + ComparedWork.MAX_ADDED_PER_CALL
+                    + " instructions each, and " + ComparedWork.MAX_ADDED + " in all.",
+            ExitPolicy::unexplainedGrowth);
 
     /** The rules that give a report exit code 4 although it breaks no limit. */
     public static final List<Rule<ExitPolicy>> RULES = List.of(
@@ -69,6 +79,7 @@ public record ExitPolicy(
                     "A module could not be built or tested, and a library has changed or a changed"
                             + " method was not checked.",
                     it -> it.lacksModules && (!it.changedLibraries.isEmpty() || !it.uncheckedMethods.isEmpty())),
+            LOST_COMPARISON,
             MISSING_TESTS,
             UNCOUNTABLE_TESTS,
             SKIPPED_BENCHMARKS);
@@ -83,6 +94,7 @@ public record ExitPolicy(
     public boolean requiresAllChanges() {
         return allChanges
                 || lacksModules
+                || unexplainedGrowth
                 || uncheckedHotMethod
                 || MISSING_TESTS.appliesTo(this)
                 || UNCOUNTABLE_TESTS.appliesTo(this);

@@ -44,11 +44,11 @@ final class ShardsTest {
      * The cases of the table with several tests, except those whose tests share a background thread or an endpoint.
      * If a test without counts at the base is alone in its shard, that shard has lost the module, which never passes.
      * A shard also asks for the old versions of edited tests that one run can do without, and does not let a hot
-     * method trade one test against another.
+     * method trade one test against another, or follow a test to another shard.
      */
     static Stream<Arguments> cases() throws IOException {
         return VerdictTableTest.cases()
-                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint|faster overall).*"))
+                .filter(each -> !each.get()[1].toString().matches(".*(thread:|endpoint|faster overall|movable).*"))
                 .filter(each ->
                         !each.get()[1].toString().matches("(?=.*verdict=exit 0).*base=a\\b[^;]*(lost|overflows);.*"))
                 .filter(each -> !each.get()[1].toString().matches("(?=.*then runs=nothing).*m0=\\w+ edited.*"))
@@ -73,6 +73,17 @@ final class ShardsTest {
 
         assertThat(shards).extracting(ReportDocument::exitCode).containsOnly(0);
         assertThat(merge(shards).exitCode()).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5k, 0", "40k, 4"})
+    void aTestThatMovesToAnotherShardHidesNoGrowth(String cost, int exitCode) throws Exception {
+        Map<String, String> script = Map.of(
+                "change", "m0+",
+                "base", "a=50k m0=5k movable; c=1k",
+                "now", "a removed; b=50k m0=" + cost + " movable edited; c=1k");
+
+        assertThat(merge(shards(script)).exitCode()).isEqualTo(exitCode);
     }
 
     @Test

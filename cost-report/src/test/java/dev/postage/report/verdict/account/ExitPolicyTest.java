@@ -49,7 +49,7 @@ final class ExitPolicyTest {
     @Test
     void aBenchmarkThatWasSkippedForItsCostIsNoPass() {
         ExitPolicy policy = new ExitPolicy(
-                false, false, List.of(), Set.of(), false, Set.of(), false, /* skippedBenchmarks= */ true);
+                false, false, List.of(), Set.of(), false, Set.of(), false, false, /* skippedBenchmarks= */ true);
 
         assertThat(policy.overrule(ExitCode.WITHIN_LIMITS)).contains(ExitCode.NOT_COMPARABLE);
         assertThat(policy.overrule(ExitCode.LIMIT_BREACHED)).isEmpty();
@@ -64,6 +64,7 @@ final class ExitPolicyTest {
                 otherLibraries ? Set.of("gson") : Set.of(),
                 /* checkedNothing= */ false,
                 Set.of(),
+                /* unexplainedGrowth= */ false,
                 /* uncheckedHotMethod= */ false,
                 /* skippedBenchmarks= */ false);
     }
