@@ -54,6 +54,7 @@ public record ChangedMethod(
      * @param moved whether it has doubled only by taking over work from the changed methods that call it
      * @param uncompared its cost in all tests of the earlier side; present if most of its work could not be compared
      * @param gain whether the same calls have become cheaper, and chance is ruled out
+     * @param mayHaveGrown whether its tests on that side could not be compared, and its calls now cost more
      */
     public record Compared(
             String in,
@@ -63,7 +64,10 @@ public record ChangedMethod(
             Optional<Totals> uncompared,
 
             @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            boolean gain) {
+            boolean gain,
+
+            @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean mayHaveGrown) {
         /** Whether it ran on both sides. */
         public boolean ranTwice() {
             return before.filter(old -> old.calls() > 0).isPresent() && after.calls() > 0;

@@ -117,7 +117,8 @@ final class CompareMethodsIT {
                         new Totals(calls, after, 0, 0, 0, 0),
                         name.equals("inner"),
                         Optional.empty(),
-                        name.equals("shrinks")));
+                        name.equals("shrinks"),
+                        false));
     }
 
     @Test

@@ -127,7 +127,8 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
                 new ComparedWork(work, key).isTooSmall()
                         ? Optional.of(ChangedMethod.Totals.of(work.allBefore().get(key)))
                         : Optional.empty(),
-                showsComparison(work, key) && work.isCheaper(key));
+                showsComparison(work, key) && work.isCheaper(key),
+                new ComparedWork(work, key).mayHaveGrown());
     }
 
     /** A small part of a method's work can show that it has grown, but not that it is cheaper or the same. */
