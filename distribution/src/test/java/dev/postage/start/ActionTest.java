@@ -403,7 +403,10 @@ final class ActionTest {
         assertThat(output("Name the cache", Map.of("POSTAGE_CACHE", "mine"))).isEmpty();
     }
 
-    /** Runs that step, and leaves what it prints in the file {@code log}. Its own variables are named without their prefix. */
+    /**
+     * Runs that step, and leaves what it prints in the file {@code log}. Its own variables are named without their
+     * prefix.
+     */
     private Properties measure(Map<String, String> variables) throws Exception {
         Map<String, String> all = new HashMap<>(Map.of(PREFIX + "CHECKOUT", ".", PREFIX + "NAME", "results"));
         String script = step("Measure");

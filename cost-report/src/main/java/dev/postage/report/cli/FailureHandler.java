@@ -2,7 +2,6 @@ package dev.postage.report.cli;
 
 import dev.postage.report.cli.session.Console;
 import dev.postage.report.cli.session.LocaleCheck;
-
 import dev.postage.report.config.ConfigurationException;
 import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.document.DocumentException;
@@ -130,7 +129,7 @@ final class FailureHandler implements IParameterExceptionHandler, IExecutionExce
                     .hideIn(failure.getMessage()));
             return wrongUsage(command);
         }
-        if (failure instanceof ConfigurationException ) {
+        if (failure instanceof ConfigurationException) {
             console.note(failure.getMessage());
             return ExitCode.WRONG_USAGE.code();
         }

@@ -3,7 +3,6 @@ package dev.postage.report.compare;
 import dev.postage.report.compare.builds.Checkout;
 import dev.postage.report.compare.builds.CommitOptions;
 import dev.postage.report.compare.builds.InPlaceBuild;
-
 import dev.postage.report.compare.builds.Steps;
 import dev.postage.report.compare.cache.SuiteCache;
 import dev.postage.report.compare.git.BaseChoice;

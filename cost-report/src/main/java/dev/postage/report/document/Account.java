@@ -162,8 +162,8 @@ public record Account(ReportDocument report) {
     }
 
     /**
-     * Whether a method has lost the tests that could compare it, and now costs more. Tests that fail or vary can explain
-     * that, and an edited test that has grown gets a notice of its own.
+     * Whether a method has lost the tests that could compare it, and now costs more. Tests that fail or vary can
+     * explain that, and an edited test that has grown gets a notice of its own.
      */
     public boolean hasUnexplainedGrowth() {
         Set<MethodKey> noticed = report.suites().stream()

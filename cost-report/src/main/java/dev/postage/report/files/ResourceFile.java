@@ -25,7 +25,9 @@ public record ResourceFile(String name, String text) {
             "<(?:property|prop|entry)"
                     + "(?=[^>]*\\s(?:name|key)\\s*=\\s*[\"']([^\"']*))(?:(?=[^>]*\\svalue\\s*=\\s*[\"']([^\"']*)))?[^>]*>([^<]*)");
 
-    /** The settings of each of its documents, by keys with dots and without brackets or quotes; none if it is malformed. */
+    /**
+     * The settings of each of its documents, by keys with dots and without brackets or quotes; none if it is malformed.
+     */
     public List<Map<String, String>> settings() {
         try {
             return name.endsWith(".xml") ? List.of(inXml()) : name.endsWith(".properties") ? inProperties() : inYaml();

@@ -29,7 +29,8 @@ final class ChangedMethodTest {
                 new Totals(100, instructions, objects, statements, 0, 0),
                 false,
                 Optional.empty(),
-                false, false);
+                false,
+                false);
 
         assertThat(cost.hasGrown()).as(story).isEqualTo(grown);
     }

@@ -137,7 +137,8 @@ final class FindingTest {
                 new ChangedMethod.Totals(10, 30_000, 0, 0, 0, 0),
                 false,
                 Optional.empty(),
-                false, false);
+                false,
+                false);
         return new ChangedMethod(
                 CODE,
                 List.of(cost),

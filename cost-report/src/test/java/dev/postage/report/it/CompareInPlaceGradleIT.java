@@ -1,19 +1,15 @@
 package dev.postage.report.it;
 
-import java.util.zip.ZipFile;
 import static dev.postage.report.it.ShopProject.FEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,7 +128,9 @@ final class CompareInPlaceGradleIT {
         byte[] built = Files.readAllBytes(tree.resolve("app/build/classes/java/main/app/Till.class"));
         for (String jar : List.of("server/app-1.jar", "repository/shop/app/1/app-1.jar")) {
             try (ZipFile published = new ZipFile(outside.resolve(jar).toFile())) {
-                assertThat(published.getInputStream(published.getEntry("app/Till.class"))).as(jar).hasBinaryContent(built);
+                assertThat(published.getInputStream(published.getEntry("app/Till.class")))
+                        .as(jar)
+                        .hasBinaryContent(built);
             }
         }
     }

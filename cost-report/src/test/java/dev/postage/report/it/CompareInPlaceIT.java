@@ -67,7 +67,8 @@ final class CompareInPlaceIT {
         CommandLineRun run = compare(0, Map.of(), "--", "package");
 
         assertThat(takeRuns())
-                .containsExactly("a counted in place", "a", "a counted", "a in place", "b counted in place", "a counted");
+                .containsExactly(
+                        "a counted in place", "a", "a counted", "a in place", "b counted in place", "a counted");
         assertThat(run.out()).contains("Failed with the agent but passed without it");
         assertThat(folder.resolve("shop/a/target/surefire-reports/TEST-a.TillTest.xml"))
                 .content()
@@ -124,7 +125,12 @@ final class CompareInPlaceIT {
                 plugin("antrun", "3.1.0", "package", "run", """
                         <target><copy file="target/a-1.jar" tofile="%s/copied.jar" overwrite="true"/></target>
                         """.formatted(server)),
-                plugin("shade", "3.6.0", "package", "shade", "<outputFile>%s/shaded.jar</outputFile>".formatted(server)),
+                plugin(
+                        "shade",
+                        "3.6.0",
+                        "package",
+                        "shade",
+                        "<outputFile>%s/shaded.jar</outputFile>".formatted(server)),
                 plugin("dependency", "3.8.1", "package", "copy", """
                         <artifactItems><artifactItem>
                           <groupId>com.acme</groupId><artifactId>a</artifactId><version>1</version>
@@ -140,22 +146,35 @@ final class CompareInPlaceIT {
         shop.till("a", 99);
 
         CommandLineRun run = compare(
-                0, Map.of("GITHUB_ENV", folder.resolve("job").toString()), "--", "-Dmaven.install.skip",
+                0,
+                Map.of("GITHUB_ENV", folder.resolve("job").toString()),
+                "--",
+                "-Dmaven.install.skip",
                 "-DaltDeploymentRepository=own::default::" + repository.toUri());
 
         assertThat(run.out()).contains("3 pass");
         assertThat(folder.resolve("job")).hasContent("TESTED=yes");
         byte[] built = Files.readAllBytes(folder.resolve("shop/a/target/classes/a/Till.class"));
-        for (Path jar : List.of(server.resolve("copied.jar"), server.resolve("shaded.jar"), server.resolve("a-1.jar"), repository.resolve("com/acme/a/1/a-1.jar"))) {
+        for (Path jar : List.of(
+                server.resolve("copied.jar"),
+                server.resolve("shaded.jar"),
+                server.resolve("a-1.jar"),
+                repository.resolve("com/acme/a/1/a-1.jar"))) {
             try (ZipFile published = new ZipFile(jar.toFile())) {
-                assertThat(published.getInputStream(published.getEntry("a/Till.class"))).as("%s", jar).hasBinaryContent(built);
+                assertThat(published.getInputStream(published.getEntry("a/Till.class")))
+                        .as("%s", jar)
+                        .hasBinaryContent(built);
             }
         }
     }
 
     @Test
     void aJvmThatCrashesOnlyOnceLeavesTheBuildFailed() throws Exception {
-        modules("", "if (new java.io.File(\"%s\").createNewFile()) Runtime.getRuntime().halt(1);".formatted(folder.resolve("once")), "");
+        modules(
+                "",
+                "if (new java.io.File(\"%s\").createNewFile()) Runtime.getRuntime().halt(1);"
+                        .formatted(folder.resolve("once")),
+                "");
 
         assertThat(compare(1, Map.of()).err()).contains("your build failed", "flaky");
         assertThat(takeRuns()).containsExactly("a counted in place", "a counted");
@@ -175,20 +194,24 @@ final class CompareInPlaceIT {
         shop.commit();
         shop.till("a", 99);
 
-        assertThat(compare(0, Map.of(), "--shard", "1/2", "--json", "../1.json", "--", "verify").out())
+        assertThat(compare(0, Map.of(), "--shard", "1/2", "--json", "../1.json", "--", "verify")
+                        .out())
                 .contains("All coverage checks have been met");
- assertThat(folder.resolve("1.json")).content().contains("A coverage rule needs all the tests");
+        assertThat(folder.resolve("1.json")).content().contains("A coverage rule needs all the tests");
         compare(0, Map.of(), "--shard", "2/2", "--json", "../2.json", "--", "verify");
 
         assertThat(takeRuns()).containsOnlyOnce("a counted in place", "b counted in place");
-        assertThat(shop.postage("merge", "../1.json", "../2.json").ends(0).out()).contains("3 pass");
+        assertThat(shop.postage("merge", "../1.json", "../2.json").ends(0).out())
+                .contains("3 pass");
     }
 
     @Test
     void classesThatJacocoHasInstrumentedOfflineAreCountedInTheCopy() throws Exception {
         modules("", "", "");
-        shop.write("a/pom.xml", withPlugins("a", jacoco("<execution><goals><goal>instrument</goal></goals></execution>"))
-                .replace("<build>", """
+        shop.write(
+                "a/pom.xml",
+                withPlugins("a", jacoco("<execution><goals><goal>instrument</goal></goals></execution>"))
+                        .replace("<build>", """
                         <dependencies><dependency>
                           <groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>0.8.14</version>
                           <classifier>runtime</classifier><scope>test</scope>

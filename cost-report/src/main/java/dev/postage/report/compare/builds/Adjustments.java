@@ -28,7 +28,10 @@ public record Adjustments(
         List<String> newerJava,
         boolean forked,
         List<String> onOtherJdks,
-        List<String> otherTests, List<String> leftOut, boolean unsplit, List<String> rewritten) {
+        List<String> otherTests,
+        List<String> leftOut,
+        boolean unsplit,
+        List<String> rewritten) {
 
     private static final int MAX_NAMED = 3;
     private static final String COPY =
@@ -92,7 +95,10 @@ public record Adjustments(
                 + (newerJava.isEmpty() ? "" : ", on Java " + PlainText.enumerated(newerJava))
                 + (oldJava.isEmpty() || !newerJava.isEmpty()
                         ? ""
-                        : ", on Java " + Runtime.version().feature() + " instead of " + PlainText.enumerated(oldJava)) + "."
-                + (leftOut.isEmpty() ? "" : " It has left out " + PlainText.abridged(leftOut, ", ", MAX_NAMED, "step") + ".");
+                        : ", on Java " + Runtime.version().feature() + " instead of " + PlainText.enumerated(oldJava))
+                + "."
+                + (leftOut.isEmpty()
+                        ? ""
+                        : " It has left out " + PlainText.abridged(leftOut, ", ", MAX_NAMED, "step") + ".");
     }
 }

@@ -133,8 +133,8 @@ public final class Build {
                 + (shortcuts.whole() ? " whole" : "")
                 + shard
                 + renamed
- + unsplit.stream().map(checkout::relativize).toList()
- + (lacksModule ? counterparts : "")
+                + unsplit.stream().map(checkout::relativize).toList()
+                + (lacksModule ? counterparts : "")
                 + supportModules.description();
     }
 
@@ -173,7 +173,10 @@ public final class Build {
                 .read(List.of());
         jdks.learn(facts.moved(own::toCheckout));
         supportModules.learn(facts);
-        unsplit = facts.modulesWith("unsplit").stream().map(own::toCheckout).sorted().toList();
+        unsplit = facts.modulesWith("unsplit").stream()
+                .map(own::toCheckout)
+                .sorted()
+                .toList();
         facts.values("goal").stream().filter(not(arguments::contains)).forEach(arguments::add);
         counterparts = Counterparts.of(result).moved(own::toCheckout);
         return result;

@@ -76,8 +76,8 @@ record BuildReader(
                         facts.has("forked"),
                         facts.values("other-jdk"),
                         facts.values("other-tests"),
- facts.values("left-out"),
- facts.has("unsplit"),
+                        facts.values("left-out"),
+                        facts.has("unsplit"),
                         rewritten),
                 new BuildLog(output.text(), secrets));
     }
@@ -193,6 +193,6 @@ record BuildReader(
                 .replaceAll("")
                 .replace(checkout + File.separator, ""));
         // a cut in the middle would join the start of one error to the end of another
- return PlainText.truncated(text.replaceAll("\\s+", " ").strip().replaceFirst("[.:?]$", ""), MAX_REASON);
+        return PlainText.truncated(text.replaceAll("\\s+", " ").strip().replaceFirst("[.:?]$", ""), MAX_REASON);
     }
 }

@@ -1,12 +1,12 @@
 package dev.postage.report.compare.builds;
 
-import java.nio.file.Files;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Outcome;
 import dev.postage.report.compare.tools.ExternalTool;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +72,9 @@ interface BuildTool {
         // what a build writes to these files reaches the job's summary and its later steps
         for (String name : List.of("GITHUB_STEP_SUMMARY", "GITHUB_ENV", "GITHUB_OUTPUT", "GITHUB_PATH")) {
             if (System.getenv(name) != null) {
-                variables.put(name, Files.writeString(exchange.folder().resolve(name), "").toString());
+                variables.put(
+                        name,
+                        Files.writeString(exchange.folder().resolve(name), "").toString());
             }
         }
         if (!exchange.isSet("plain")) {

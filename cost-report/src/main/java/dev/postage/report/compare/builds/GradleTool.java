@@ -75,7 +75,8 @@ record GradleTool(Path folder, Cleanup cleanup) implements BuildTool {
                 "--init-script",
                 exchange.folder().resolve(SCRIPT).toString());
         List<String> words = new ArrayList<>(arguments);
-        words.removeIf(word -> word.matches("--((no-)?daemon|configuration-cache|isolated-projects|configure-on-demand)"));
+        words.removeIf(
+                word -> word.matches("--((no-)?daemon|configuration-cache|isolated-projects|configure-on-demand)"));
         // the last value of a property wins, however it is spelt, but only options of tasks may follow a '--'
         words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), own);
         return words;

@@ -1,8 +1,5 @@
 package dev.postage.report.compare.builds;
 
-import java.util.HashSet;
-import java.util.Comparator;
-import dev.postage.report.compare.builds.BuildExchange.Fact;
 import dev.postage.report.compare.builds.BuildExchange.Facts;
 import dev.postage.report.compare.builds.BuildResult.Status;
 import dev.postage.report.compare.tools.ExternalTool;
@@ -11,13 +8,14 @@ import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The user's own build, in their working tree and on their console. Postage only adds its agent, so that the build
@@ -33,7 +31,7 @@ public final class InPlaceBuild {
     private final Cleanup cleanup;
     private final List<String> counted = new ArrayList<>();
     private OptionalInt exitCode = OptionalInt.empty();
-    
+
     private Optional<String> failure = Optional.empty();
 
     /**
@@ -63,7 +61,7 @@ public final class InPlaceBuild {
     public InPlaceBuild(
             Path directory, List<String> arguments, Map<String, String> environment, Steps steps, Cleanup cleanup)
             throws LaunchException, IOException {
-        
+
         this.directory = directory.toRealPath();
         Optional<BuildTool> named = BuildTool.named(this.directory, arguments, cleanup);
         this.root =
@@ -115,7 +113,7 @@ public final class InPlaceBuild {
         exchange.set("counted", counted);
         exchange.set("default-options", SuiteAgent.JIT_OPTIONS);
         int code = start(
-"run " + number + (counted.isEmpty() ? ", to count your change" : ", in case the agent broke tests")
+                "run " + number + (counted.isEmpty() ? ", to count your change" : ", in case the agent broke tests")
                         + ": running your build",
                 tool.withPostage(MavenTool.withExtensionsOf(environment, arguments), exchange),
                 Map.of(BuildExchange.VARIABLE, exchange.folder().toString()));
@@ -145,7 +143,8 @@ public final class InPlaceBuild {
         failure = brokeDown
                 ? result.breakdown()
                 : failed.stream().map(InPlaceBuild::described).findFirst();
-        Optional<String> uncounted = facts.has("crashed") ? Optional.of("a test JVM broke down with the agent")
+        Optional<String> uncounted = facts.has("crashed")
+                ? Optional.of("a test JVM broke down with the agent")
                 : facts.values("uncounted").stream().findFirst();
         return Optional.of(new Attempt(result, code == 0, suspect, uncounted));
     }

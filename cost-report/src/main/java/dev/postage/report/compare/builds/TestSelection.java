@@ -23,7 +23,8 @@ public record TestSelection(
         List<Path> modules,
         Collection<String> classes,
         Collection<String> excluded,
-        Optional<SuiteAgent> agent, boolean trial) {
+        Optional<SuiteAgent> agent,
+        boolean trial) {
 
     /** Only compiles. */
     public static final TestSelection NONE =
@@ -53,7 +54,10 @@ public record TestSelection(
                 mode,
                 modules.stream().map(BuiltModule::folder).toList(),
                 classes,
-                List.of(), Optional.empty(), false); }
+                List.of(),
+                Optional.empty(),
+                false);
+    }
 
     /** Names these tests of a commit, such as {@code 2 classes of main}. */
     String describe(Commit commit) {

@@ -1,10 +1,8 @@
 package dev.postage.report.compare.extension;
 
-
-
-import java.util.Collections;
 import java.io.File;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -114,7 +112,9 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
         return tested;
     }
 
-    /** Ends the user's phases with the tests, and drops each goal that could do something else with the compiled code. */
+    /**
+     * Ends the user's phases with the tests, and drops each goal that could do something else with the compiled code.
+     */
     private static List<String> goals(List<String> given, boolean scenarios) {
         String phase = scenarios || Exchange.isSet("whole") ? "package" : "test";
         List<String> goals = new ArrayList<>();
@@ -176,11 +176,11 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
                         || Pattern.compile(Exchange.setting("crash").get(0))
                                 .matcher(reason)
                                 .find()) {
-                    
+
                     Exchange.report(module, "crashed", reason);
                 } else {
- // in place, a failed test ends the module's build too
- Exchange.report(module, "tests-failed", "");
+                    // in place, a failed test ends the module's build too
+                    Exchange.report(module, "tests-failed", "");
                 }
             } else if (summary == null) {
                 Exchange.report(module, "broken", "");

@@ -3,7 +3,6 @@ package dev.postage.report.compare.extension;
 import java.io.IOException;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MojoExecutionEvent;
-
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.project.MavenProject;
 
@@ -13,14 +12,15 @@ final class InPlaceListener {
 
     static void before(MojoExecutionEvent event) throws MojoExecutionException {
         Parameters parameters = new Parameters(event.getMojo());
- String step = NeededSteps.nameOf(event.getExecution());
+        String step = NeededSteps.nameOf(event.getExecution());
         try {
-            
+
             new ModuleReporter(event.getProject()).reportExecution(event.getExecution(), parameters);
             if (TestConfigurer.runsTests(event.getExecution())) {
                 TestConfigurer.reportClassPath(event.getProject());
                 new InPlaceTests(event, parameters).begin(event);
-            } else if (step.equals("jacoco:instrument") && !parameters.get("skip").equals("true")) {
+            } else if (step.equals("jacoco:instrument")
+                    && !parameters.get("skip").equals("true")) {
                 // the probes are in the class files, where the agent cannot tell them from the user's code
                 Exchange.report(event.getProject(), "uncounted", "JaCoCo instruments the classes offline");
             } else if (step.equals("jar:jar") && Exchange.isSet("counted")) {

@@ -1,11 +1,10 @@
 package dev.postage.report.compare.extension;
 
-import java.util.List;
-import java.util.Arrays;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,8 @@
 package dev.postage.report.compare.extension;
 
-
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.maven.plugin.MojoExecution;
 
 /**
@@ -27,7 +26,8 @@ final class NeededSteps {
     NeededSteps(List<MojoExecution> plan, boolean used) {
         this.plan = plan;
         this.hasIntegrationTests = plan.stream()
-                .anyMatch(step -> TestConfigurer.runsTests(step) && !phaseOf(step).equals("test"));
+                .anyMatch(
+                        step -> TestConfigurer.runsTests(step) && !phaseOf(step).equals("test"));
         this.needsPackage = used || hasIntegrationTests;
     }
 
@@ -46,7 +46,8 @@ final class NeededSteps {
         // what the tests have needed must not be left running
         boolean stops = step.getGoal().startsWith("stop");
         boolean beforeTests = plan.subList(plan.indexOf(step), plan.size()).stream()
-                .anyMatch(later -> TestConfigurer.runsTests(later) && phaseOf(later).equals(phaseOf(step)));
+                .anyMatch(later ->
+                        TestConfigurer.runsTests(later) && phaseOf(later).equals(phaseOf(step)));
         switch (phaseOf(step)) {
             case "test":
                 return beforeTests || stops;
@@ -67,7 +68,8 @@ final class NeededSteps {
 
     /** Whether a step that is left out could have made something that tests or scenarios miss. */
     boolean mayBeMissed(MojoExecution step) {
-        return PUBLISHERS.matcher(nameOf(step)).matches() || (needsPackage && phaseOf(step).endsWith("package"));
+        return PUBLISHERS.matcher(nameOf(step)).matches()
+                || (needsPackage && phaseOf(step).endsWith("package"));
     }
 
     /** Maven names the steps of a packaging, such as {@code bundle} or {@code hpi}, after their goals. */

@@ -1,9 +1,5 @@
 package dev.postage.report.compare.extension;
 
-import org.apache.maven.project.MavenProject;
-import org.apache.maven.plugin.MojoExecution;
-import org.apache.maven.execution.MavenSession;
-import java.util.function.Predicate;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Array;
@@ -14,15 +10,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.project.MavenProject;
 
 /** Picks the test classes of a shard, as {@code BuildExchange} describes. */
 final class ShardClasses {
     private static final String UNSPLIT = "postage.unsplit";
 
- private final int number = Integer.parseInt(Exchange.setting("shard").get(0));
+    private final int number = Integer.parseInt(Exchange.setting("shard").get(0));
     private final int count = Integer.parseInt(Exchange.setting("shard").get(1));
     private final Map<String, String> renamed = Exchange.setting("renamed").stream()
             .map(row -> row.split("\t", 2))
@@ -57,7 +57,7 @@ final class ShardClasses {
                 && parameters.get("test").isEmpty();
         File folder = new File(parameters.get("testClassesDirectory"));
         boolean unsplit = module.getContextValue(UNSPLIT) != null || Exchange.lists("unsplit", module);
- if (unsplit || hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
+        if (unsplit || hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
             if (number > 1) {
                 parameters.set("skip", true);
             }

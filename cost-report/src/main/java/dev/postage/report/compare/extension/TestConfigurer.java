@@ -26,7 +26,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         Parameters parameters = new Parameters(event.getMojo());
         Exchange.report(module, "running", execution.getArtifactId() + ":" + execution.getGoal());
         try {
-            
+
             ModuleReporter reporter = new ModuleReporter(module);
             reporter.reportExecution(execution, parameters);
             reporter.keepOutputInCheckout(parameters);
@@ -56,7 +56,7 @@ public final class TestConfigurer implements MojoExecutionListener {
         boolean attaches = execution.getGoal().startsWith("prepare-agent")
                 && !parameters.get("skip").equals("true");
         boolean counted = Exchange.isSet("agent") && !Exchange.isSet("trial");
- if (attaches && counted) {
+        if (attaches && counted) {
             Exchange.report(module, "jacoco", "");
             module.setContextValue(CountedJvm.JACOCO_VERSION, execution.getVersion());
         }

@@ -6,13 +6,13 @@ import dev.postage.report.compare.builds.InPlaceBuild.Runs;
 import dev.postage.report.compare.builds.SuiteAgent;
 import dev.postage.report.launch.LaunchException;
 import java.io.IOException;
-
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Counts the tests in the user's own build. A build that fails stays failed, unless an {@link AgentTrial} proves that the agent has caused that: then it
- * runs again without the agent for those tests, and leaves the outputs of a passing build.
+ * Counts the tests in the user's own build. A build that fails stays failed, unless an {@link AgentTrial} proves that
+ * the agent has caused that: then it runs again without the agent for those tests, and leaves the outputs of a passing
+ * build.
  *
  * @param copy runs the same commit in the private copy
  * @param notes is told why the tests have to be counted in that copy

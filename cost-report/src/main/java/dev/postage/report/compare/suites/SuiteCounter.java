@@ -198,14 +198,15 @@ public record SuiteCounter(Builds builds, Commit commit, SuiteAgent agent) {
             return Run.NONE;
         }
 
-    List<Path> modules =
+        List<Path> modules =
                 first.folders(tests.stream().map(ReportedTest::module).toList());
         BuildResult result =
                 builds.run(why, commit, TestSelection.ordinary(modules, ReportedTest.classesOf(tests), agent));
         if (result.breakdown().isEmpty() && !tests.stream().allMatch(TestOutcomes.of(result)::hasClassOf)) {
             // the build reaches a test only through another class, such as a suite
-            result = builds.run(why, commit, TestSelection.ordinary(modules, Set.of(), agent)); }
- return Run.of(result);
+            result = builds.run(why, commit, TestSelection.ordinary(modules, Set.of(), agent));
+        }
+        return Run.of(result);
     }
 
     /**

@@ -151,7 +151,11 @@ public final class HotRules {
         }
     }
 
-    /** @param addedPs the sum of {@link HotTime#added} over all samples of the method */
+    /**
+     * A sample that breaks limits, which the method's savings may pay for.
+     *
+     * @param addedPs the sum of {@link HotTime#added} over all samples of the method
+     */
     public record Trade(HotSample sample, List<LimitCheck> broken, long addedPs) {}
 
     /** A row that breaks a wide limit, with those of its samples that {@linkplain JudgedSample#isTrade are trades}. */

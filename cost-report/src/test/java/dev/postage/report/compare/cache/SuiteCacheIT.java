@@ -294,7 +294,8 @@ final class SuiteCacheIT {
                         Map.of(),
                         Map.of(),
                         new Adjustments(
-                                false, true, false, List.of(), List.of(), false, List.of(), List.of(), List.of(), false, List.of()),
+                                false, true, false, List.of(), List.of(), false, List.of(), List.of(), List.of(), false,
+                                List.of()),
                         new BuildLog("", new Secrets(Path.of("")))));
     }
 }

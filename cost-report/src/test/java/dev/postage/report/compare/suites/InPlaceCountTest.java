@@ -1,7 +1,5 @@
 package dev.postage.report.compare.suites;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static dev.postage.report.compare.suites.ScriptedBuilds.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Decides from scripted runs when the user's build runs again, and whether it stays failed. */
 final class InPlaceCountTest {
@@ -85,7 +85,8 @@ final class InPlaceCountTest {
     @ParameterizedTest
     @ValueSource(strings = {FAILS, "a=1k; b=1k hangs", "a=1k; b=1k retried", "crash"})
     void aFailureThatDoesNotComeBackStaysFailed(String first) {
-        assertThatThrownBy(() -> count(Map.of("now", first, "now again", PASSES, "now plain", PASSES, "now narrow", PASSES)))
+        assertThatThrownBy(() ->
+                        count(Map.of("now", first, "now again", PASSES, "now plain", PASSES, "now narrow", PASSES)))
                 .hasMessageStartingWith("red. It did not fail again");
         assertThat(hadAgent).hasSize(1);
     }
@@ -108,7 +109,8 @@ final class InPlaceCountTest {
     void aPassingBuildThatHasRetriedATestRunsOnce() throws Exception {
         ignoresFailures = true;
 
-        assertThat(count(Map.of("now", "a=1k; b=1k retried", "now narrow", PASSES))).isPresent();
+        assertThat(count(Map.of("now", "a=1k; b=1k retried", "now narrow", PASSES)))
+                .isPresent();
         assertThat(builds.runs).containsExactly("now(a b)", "now(b)");
     }
 
@@ -156,7 +158,9 @@ final class InPlaceCountTest {
         hadAgent.add(agent.isPresent());
         BuildResult result = builds.run("", NOW, TestSelection.ordinary(List.of(), Set.of(), used));
         TestOutcomes outcomes = TestOutcomes.of(result);
-        boolean failed = !outcomes.failures().isEmpty() || !outcomes.retried().isEmpty() || result.breakdown().isPresent();
+        boolean failed = !outcomes.failures().isEmpty()
+                || !outcomes.retried().isEmpty()
+                || result.breakdown().isPresent();
         passed = !failed || ignoresFailures;
         return Optional.of(new Attempt(result, passed, failed && used.isPresent(), obstacle));
     }

@@ -262,7 +262,9 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                         ? Map.of()
                         : Map.of(module.name(), writeCounts(commit, tests)),
                 crashes ? Map.of(module.name(), new BuildResult.Failure("the JVM crashed", true)) : failures(commit),
-                new Adjustments(false, true, false, List.of(), List.of(), false, List.of(), List.of(), List.of(), false, List.of()),
+                new Adjustments(
+                        false, true, false, List.of(), List.of(), false, List.of(), List.of(), List.of(), false,
+                        List.of()),
                 new BuildLog("", new Secrets(folder)));
     }
 

@@ -246,7 +246,8 @@ final class ShortAnswerTest {
                 new ChangedMethod.Totals(1, now, 0, 0, 0, 0),
                 false,
                 Optional.empty(),
-                false, false);
+                false,
+                false);
         ChangedCode code = new ChangedCode(
                 kind, type, Optional.of(name), Optional.of(descriptor), Optional.of("Till.java"), Optional.of(7));
         methods.add(new ChangedMethod(

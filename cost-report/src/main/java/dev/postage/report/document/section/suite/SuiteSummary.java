@@ -1,7 +1,7 @@
 package dev.postage.report.document.section.suite;
 
-import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.cost.suite.RowKind;
+import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.NotCompared;
 import dev.postage.report.document.TestSuite;
@@ -49,14 +49,16 @@ public final class SuiteSummary {
 
     /** For example {@code 5 tests and 1 set-up method}, or {@code 2 tests (9 runs)}. */
     public static String subject(List<TestSuite> suites) {
-        List<TestSuite.Test> rows = suites.stream().flatMap(suite -> suite.tests().stream()).toList();
+        List<TestSuite.Test> rows =
+                suites.stream().flatMap(suite -> suite.tests().stream()).toList();
         String counted = CauseFormatter.counted(rows.stream().map(TestSuite.Test::kind));
         if (!rows.stream().allMatch(row -> row.kind() == RowKind.TEST)) {
             return counted;
         }
         // build tools report each run of a parameterized or repeated test as a test
         long runs = rows.stream()
-                .mapToLong(row -> row.first().runs() + row.later().map(RunCosts::runs).orElse(0L))
+                .mapToLong(row ->
+                        row.first().runs() + row.later().map(RunCosts::runs).orElse(0L))
                 .sum();
         return runs > rows.size() ? counted + " (" + Numbers.whole(runs) + " runs)" : counted;
     }
