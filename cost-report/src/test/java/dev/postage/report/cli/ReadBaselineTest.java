@@ -28,7 +28,7 @@ final class ReadBaselineTest extends ReadCommandFixture {
         write("two.counts", "17.0.15+6", List.of(), again(640), once("removes", "()V", 73), once("isNew", "()V", 5));
         assertThat(read(3, "--baseline", "main").out())
                 .contains("Broken limits", "+11.8 %", "growth was not checked: shop.CartTest.isNew.")
-                .contains("5 tests: 3 pass, 1 fail, 1 new (exit code 3)");
+                .contains("5 tests (10 runs): 3 pass, 1 fail, 1 new (exit code 3)");
         read(0, "--baseline", "main", "--limit", "*:instructions<=+12%");
     }
 

@@ -69,7 +69,7 @@ final class ReadOutputTest extends ReadCommandFixture {
 
         run(0, "merge", "loops.json", "good.json");
         assertThat(run(0, "merge", "a=good.json", "b=good.json").out())
-                .startsWith("Counted 8 tests, but checked nothing against a limit.\n")
+                .startsWith("Counted 8 tests (18 runs), but checked nothing against a limit.\n")
                 .containsPattern("\na +4  counted, with no limit to check\nb +4  counted, with no limit to check\n")
                 .doesNotContain("CartTest.adds");
         String table = run(
@@ -92,7 +92,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .startsWith("Failed: CartTest.removes breaks a limit.\n\nBroken limits in tests")
                 .contains("CartTest.removes (21)")
                 .endsWith(
-                        "4 scenarios: 4 pass (no limits: 2); 8 tests in 2 suites: 7 pass (no limits), 1 fail (exit code 3)\n");
+                        "4 scenarios: 4 pass (no limits: 2); 8 tests (18 runs) in 2 suites: 7 pass (no limits), 1 fail (exit code 3)\n");
         assertThat(TerminalReport.render(ReportDocument.read(text("all.json")), false))
                 .isEqualTo(table);
         assertThat(text("all.xml")).contains("tests=\"6\" failures=\"1\" errors=\"0\"", "shop.CartTest.removes");

@@ -75,7 +75,7 @@ final class CompareFirstLookIT {
                         tuple("Packets.length(Packets.java:6)", 41L), tuple("Packets.sum(Packets.java:8)", 1L));
         assertThat(lines().costliest().get(1).cost().counts().instructions()).isEqualTo(9_009);
         assertThat(out)
-                .containsPattern("(?m)^Counted \\d+ tests, but checked nothing against a limit\\.$")
+                .containsPattern("(?m)^Counted \\d+ tests.*, but checked nothing against a limit\\.$")
                 .contains(
                         "keep a Pattern",
                         "Mostly in PacketsTest.lengths.",
