@@ -113,18 +113,19 @@ final class CompareInPlaceGradleIT {
                 }
                 jar.destinationDirectory = file('%1$s/server')
                 def log = file('%1$s/log')
-                ['announce', 'upload', 'stopServer'].each { name -> task(name).doLast { log << name + '\\n' } }
+                ['startDb', 'announce', 'upload', 'stopServer', 'stopDb'].each { name -> task(name).doLast { log << name + '\\n' } }
                 test.dependsOn 'publish', 'jar'
                 test.finalizedBy 'upload', 'stopServer'
                 """.formatted(outside));
         shop.test("app", "test", "TillTest", "Till.add();");
         shop.commit();
-        shop.till("app", FEW - 1);
+        // a gain would be counted again
+ shop.till("app", FEW + 1);
 
-        compare(0, "build", "announce", "-D", "org.gradle.configuration-cache=true");
+ compare(0, "app:startDb", "build", "announce", "stopDb", "-D", "org.gradle.configuration-cache=true");
 
         assertThat(Files.readAllLines(outside.resolve("log")))
-                .containsExactlyInAnyOrder("announce", "upload", "stopServer", "stopServer");
+                .containsExactlyInAnyOrder("announce", "upload", "startDb", "startDb", "stopServer", "stopServer", "stopDb", "stopDb");
         byte[] built = Files.readAllBytes(tree.resolve("app/build/classes/java/main/app/Till.class"));
         for (String jar : List.of("server/app-1.jar", "repository/shop/app/1/app-1.jar")) {
             try (ZipFile published = new ZipFile(outside.resolve(jar).toFile())) {

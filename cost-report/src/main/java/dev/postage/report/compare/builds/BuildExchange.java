@@ -58,7 +58,8 @@ import java.util.stream.Stream;
  *   <li>{@code reactor}: the tool has read all build files
  *   <li>in place: {@code counting}, an execution or task that has the agent; {@code uncounted}, why one cannot have it;
  *       {@code tests-failed}, the module's tests have ended the build; {@code goal}, a default goal or task that it
- *       runs; {@code unsplit}, a coverage rule needs all of the module's tests
+ *       runs; {@code unsplit}, a coverage rule needs all of the module's tests;
+ *       {@code retries-fail}, a test that needs a retry fails the build
  *   <li>{@code java}: the version of a counted JVM, and with Maven its executable
  *   <li>{@code jacoco}, {@code old-java}, {@code newer-java}, {@code forked}, {@code other-jdk}, {@code other-tests},
  *       {@code left-out}: the {@link Adjustments}

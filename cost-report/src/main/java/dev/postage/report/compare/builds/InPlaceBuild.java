@@ -38,9 +38,10 @@ public final class InPlaceBuild {
      * One run of the build.
      *
      * @param suspect whether tests have failed or their JVMs have broken down, and all of those ran with the agent
+     * @param retriesFail whether the build is known to fail on a test that needs a retry
      * @param uncounted why tests ran without the agent although their counts are wanted; continues "because"
      */
-    public record Attempt(BuildResult result, boolean passed, boolean suspect, Optional<String> uncounted) {}
+    public record Attempt(BuildResult result, boolean passed, boolean suspect, boolean retriesFail, Optional<String> uncounted) {}
 
     /** Makes attempts with the tests that a comparison has chosen. */
     public interface Runs {
@@ -146,7 +147,7 @@ public final class InPlaceBuild {
         Optional<String> uncounted = facts.has("crashed")
                 ? Optional.of("a test JVM broke down with the agent")
                 : facts.values("uncounted").stream().findFirst();
-        return Optional.of(new Attempt(result, code == 0, suspect, uncounted));
+        return Optional.of(new Attempt(result, code == 0, suspect, facts.has("retries-fail"), uncounted));
     }
 
     private static String described(BuildResult.Outcome test) {

@@ -75,7 +75,11 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
     private static void cutDown(MavenSession session, List<MavenProject> built, boolean scenarios)
             throws MavenExecutionException {
         session.setProjects(built);
-        session.getRequest().setGoals(goals(session.getGoals(), scenarios));
+        List<String> goals = goals(session.getGoals(), scenarios);
+        session.getGoals().stream()
+                .filter(goal -> goal.contains(":") && !goals.contains(goal))
+                .forEach(goal -> Exchange.report(session.getTopLevelProject(), "left-out", goal));
+        session.getRequest().setGoals(goals);
         for (MavenProject module : session.getProjects()) {
             if (!new ModuleReporter(module).buildsInCheckout()) {
                 throw new MavenExecutionException(ModuleReporter.OUTSIDE, module.getFile());
@@ -127,7 +131,7 @@ public final class BuildPlanner extends AbstractMavenLifecycleParticipant {
                 }
             } else if (!goal.matches("((pre|post)-)?(clean|site)|site-deploy")) {
                 goals.add(goal.replaceFirst("^(install|deploy)$", "verify").replaceFirst("^test$", phase));
-                compiled = true;
+                compiled |= !goal.matches("validate|initialize|(generate|process)-(re)?sources");
             }
         }
         if (!compiled && goals.stream().noneMatch(TEST_GOALS.asPredicate())) {

@@ -52,6 +52,9 @@ final class InPlaceTests {
             Exchange.report(module, "uncounted", obstacle.get());
             return;
         }
+        if (parameters.get("failOnFlakeCount").matches("[1-9]\\d*")) {
+            Exchange.report(module, "retries-fail", "");
+        }
         earlierReports.putAll(reports());
         module.setContextValue(RUNNING, this);
         if (Exchange.isSet("agent") && !Exchange.setting("counted").contains(Exchange.folderOf(module) + "\t" + name)) {

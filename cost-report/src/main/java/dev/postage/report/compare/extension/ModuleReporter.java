@@ -35,12 +35,13 @@ final class ModuleReporter {
 
     /** A plugin may be told to put its jar where the user's own build has put theirs, such as a server's folder. */
     void keepOutputInCheckout(Parameters parameters) throws ReflectiveOperationException {
-        for (String name : Arrays.asList("outputDirectory", "outputFile")) {
+        for (String name : Arrays.asList("outputDirectory", "outputFile", "webappDirectory", "assembleDirectory")) {
             Object output = parameters.value(name).orElse(null);
             boolean isPath = output instanceof File || output instanceof String;
             if (isPath && isOutside(output.toString())) {
                 File inside = new File(module.getBuild().getDirectory(), new File(output.toString()).getName());
                 parameters.set(name, output instanceof File ? inside : inside.getPath());
+ report("left-out", "writing to " + output);
             }
         }
         // each artifact that the dependency plugin copies may have a folder of its own

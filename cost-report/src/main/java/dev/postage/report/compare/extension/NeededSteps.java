@@ -16,7 +16,9 @@ final class NeededSteps {
             + "|spring-boot:(repackage|process-aot)|quarkus:build");
     /** These goals are often bound before the tests, which can do with what the user's own build has published. */
     private static final Pattern PUBLISHERS = Pattern.compile("install:install|(deploy|jib|release):.*"
-            + "|(docker|dockerfile|k8s|oc):(build|tag)|spring-boot:build-image.*|.*:(push|publish|upload).*");
+            + "|(docker|dockerfile|k8s|oc):(build|tag)|spring-boot:build-image.*|.*:(docker|push|publish|upload).*");
+
+    private static final Pattern TEAR_DOWN = Pattern.compile("(?i)stop|down\\b|kill|undeploy");
 
     private final List<MojoExecution> plan;
     private final boolean hasIntegrationTests;
@@ -44,7 +46,7 @@ final class NeededSteps {
             return true;
         }
         // what the tests have needed must not be left running
-        boolean stops = step.getGoal().startsWith("stop");
+        boolean stops = TEAR_DOWN.matcher(step.getGoal() + " " + step.getExecutionId()).find();
         boolean beforeTests = plan.subList(plan.indexOf(step), plan.size()).stream()
                 .anyMatch(later ->
                         TestConfigurer.runsTests(later) && phaseOf(later).equals(phaseOf(step)));
@@ -55,8 +57,9 @@ final class NeededSteps {
             case "package":
                 return stops || (needsPackage && isPackager(step));
             case "pre-integration-test":
-            case "post-integration-test":
                 return hasIntegrationTests;
+            case "post-integration-test":
+                return hasIntegrationTests && (stops || hasPrepared(step));
             case "integration-test":
                 return beforeTests || (stops && hasIntegrationTests);
             case "verify":
@@ -64,6 +67,13 @@ final class NeededSteps {
             default:
                 return true;
         }
+    }
+
+    /** A plugin that has prepared the integration tests probably cleans up after them. */
+    private boolean hasPrepared(MojoExecution step) {
+        return plan.stream()
+                .anyMatch(earlier -> phaseOf(earlier).equals("pre-integration-test")
+                        && earlier.getArtifactId().equals(step.getArtifactId()));
     }
 
     /** Whether a step that is left out could have made something that tests or scenarios miss. */

@@ -1,5 +1,7 @@
 package dev.postage.report.compare.extension;
 
+import org.apache.maven.model.Plugin;
+import java.util.ArrayList;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Array;
@@ -39,13 +41,25 @@ final class ShardClasses {
         Predicate<MojoExecution> rule = step -> NeededSteps.nameOf(step).equals("jacoco:check");
         String skip = session.getUserProperties()
                 .getProperty("jacoco.skip", module.getProperties().getProperty("jacoco.skip"));
-        if (plan.stream().anyMatch(rule) && !Boolean.parseBoolean(skip)) {
+        boolean covered = plan.stream().anyMatch(rule)
+                || session.getProjects().stream().anyMatch(ShardClasses::checksMergedCoverage);
+        if (covered && !Boolean.parseBoolean(skip)) {
             module.setContextValue(UNSPLIT, true);
-            Exchange.report(module, "unsplit", "");
+            
             if (number > 1) {
                 plan.removeIf(rule);
             }
         }
+    }
+
+    private static boolean checksMergedCoverage(MavenProject module) {
+        Plugin jacoco = module.getPlugin("org.jacoco:jacoco-maven-plugin");
+        if (jacoco == null) {
+            return false;
+        }
+        List<String> goals = new ArrayList<>();
+        jacoco.getExecutions().forEach(execution -> goals.addAll(execution.getGoals()));
+        return goals.contains("merge") && goals.contains("check");
     }
 
     /**
@@ -57,7 +71,10 @@ final class ShardClasses {
                 && parameters.get("test").isEmpty();
         File folder = new File(parameters.get("testClassesDirectory"));
         boolean unsplit = module.getContextValue(UNSPLIT) != null || Exchange.lists("unsplit", module);
-        if (unsplit || hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
+        if (unsplit) {
+ Exchange.report(module, "unsplit", "");
+ }
+ if (unsplit || hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
             if (number > 1) {
                 parameters.set("skip", true);
             }

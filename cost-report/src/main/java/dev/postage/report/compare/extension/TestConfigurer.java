@@ -29,7 +29,10 @@ public final class TestConfigurer implements MojoExecutionListener {
 
             ModuleReporter reporter = new ModuleReporter(module);
             reporter.reportExecution(execution, parameters);
-            reporter.keepOutputInCheckout(parameters);
+            // the tests may expect their data in a certain place
+            if (!String.valueOf(execution.getLifecyclePhase()).endsWith("-test-resources")) {
+                reporter.keepOutputInCheckout(parameters);
+            }
             if (runsTests(execution)) {
                 reportClassPath(module);
                 configureTests(event, parameters);

@@ -57,6 +57,11 @@ final class AgentTrial {
                 }
             }
         }
+        Set<ReportedTest> retried = TestOutcomes.of(result).retried();
+        if (!attempt.retriesFail() && !retried.containsAll(suspects)) {
+            // the build tolerates these, and has failed because of the others
+            suspects.removeAll(retried);
+        }
     }
 
     /** Runs the failed classes alone, which is quick. Only if that proves nothing does it run their whole modules. */

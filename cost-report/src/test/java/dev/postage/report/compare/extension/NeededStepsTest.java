@@ -47,14 +47,16 @@ final class NeededStepsTest {
                         INTEGRATION_TESTS,
                         "antrun:run@integration-test",
                         "cargo:undeploy@post-integration-test",
+                        "cargo:uninstall@post-integration-test",
+                        "wagon:copy@post-integration-test",
                         "failsafe:verify@verify",
                         "gpg:sign@verify"))
-                .containsExactly("exec:exec", "antrun:run", "gpg:sign");
+                .containsExactly("exec:exec", "antrun:run", "wagon:copy", "gpg:sign");
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"jib:dockerBuild", "docker:build", "spring-boot:build-image", "install:install", "wagon:upload"})
+            strings = {"jib:dockerBuild", "docker:build", "micronaut:docker", "spring-boot:build-image", "install:install", "wagon:upload"})
     void noTestNeedsTheCopyToPublish(String step) {
         assertThat(leftOut(true, step + "@compile", step + "@pre-integration-test", INTEGRATION_TESTS))
                 .containsExactly(step, step);

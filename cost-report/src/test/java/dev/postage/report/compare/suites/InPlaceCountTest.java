@@ -35,6 +35,7 @@ final class InPlaceCountTest {
     private Optional<String> obstacle = Optional.empty();
     private boolean ignoresFailures;
     private boolean failsInEachRun;
+ private boolean retriesFail;
     private boolean passed;
 
     @Test
@@ -106,6 +107,17 @@ final class InPlaceCountTest {
     }
 
     @Test
+    void aRetryBesideTheAgentsFailureOnlyCountsIfItFailsTheBuild() throws Exception {
+        Map<String, String> script =
+                Map.of("now", "a=1k retried; b=1k fails", "now again", FAILS, "now narrow", FAILS, "now plain", PASSES);
+        assertThat(count(script)).isPresent();
+
+        hadAgent.clear();
+        retriesFail = true;
+        assertThatThrownBy(() -> count(script)).hasMessageContaining("flaky");
+    }
+
+    @Test
     void aPassingBuildThatHasRetriedATestRunsOnce() throws Exception {
         ignoresFailures = true;
 
@@ -162,7 +174,7 @@ final class InPlaceCountTest {
                 || !outcomes.retried().isEmpty()
                 || result.breakdown().isPresent();
         passed = !failed || ignoresFailures;
-        return Optional.of(new Attempt(result, passed, failed && used.isPresent(), obstacle));
+        return Optional.of(new Attempt(result, passed, failed && used.isPresent(), retriesFail, obstacle));
     }
 
     private void requirePass(String remark) throws LaunchException {
