@@ -102,7 +102,7 @@ final class CompareInPlaceGradleIT {
 
     @Test
     void onlyTheUsersOwnBuildPublishesEvenIfTheTestsDependOnThat() throws Exception {
-        Path outside = shop.folder().resolve("outside");
+        Path outside = Files.createDirectory(shop.folder().resolve("outside"));
         shop.write("app/build.gradle", """
                 apply plugin: 'maven-publish'
                 group = 'shop'
