@@ -120,12 +120,13 @@ final class CompareInPlaceGradleIT {
         shop.test("app", "test", "TillTest", "Till.add();");
         shop.commit();
         // a gain would be counted again
- shop.till("app", FEW + 1);
+        shop.till("app", FEW + 1);
 
- compare(0, "app:startDb", "build", "announce", "stopDb", "-D", "org.gradle.configuration-cache=true");
+        compare(0, "app:startDb", "build", "announce", "stopDb", "-D", "org.gradle.configuration-cache=true");
 
         assertThat(Files.readAllLines(outside.resolve("log")))
-                .containsExactlyInAnyOrder("announce", "upload", "startDb", "startDb", "stopServer", "stopServer", "stopDb", "stopDb");
+                .containsExactlyInAnyOrder(
+                        "announce", "upload", "startDb", "startDb", "stopServer", "stopServer", "stopDb", "stopDb");
         byte[] built = Files.readAllBytes(tree.resolve("app/build/classes/java/main/app/Till.class"));
         for (String jar : List.of("server/app-1.jar", "repository/shop/app/1/app-1.jar")) {
             try (ZipFile published = new ZipFile(outside.resolve(jar).toFile())) {

@@ -41,7 +41,8 @@ public final class InPlaceBuild {
      * @param retriesFail whether the build is known to fail on a test that needs a retry
      * @param uncounted why tests ran without the agent although their counts are wanted; continues "because"
      */
-    public record Attempt(BuildResult result, boolean passed, boolean suspect, boolean retriesFail, Optional<String> uncounted) {}
+    public record Attempt(
+            BuildResult result, boolean passed, boolean suspect, boolean retriesFail, Optional<String> uncounted) {}
 
     /** Makes attempts with the tests that a comparison has chosen. */
     public interface Runs {

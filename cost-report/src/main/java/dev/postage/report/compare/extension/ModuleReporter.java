@@ -41,7 +41,7 @@ final class ModuleReporter {
             if (isPath && isOutside(output.toString())) {
                 File inside = new File(module.getBuild().getDirectory(), new File(output.toString()).getName());
                 parameters.set(name, output instanceof File ? inside : inside.getPath());
- report("left-out", "writing to " + output);
+                report("left-out", "writing to " + output);
             }
         }
         // each artifact that the dependency plugin copies may have a folder of its own

@@ -46,7 +46,8 @@ final class NeededSteps {
             return true;
         }
         // what the tests have needed must not be left running
-        boolean stops = TEAR_DOWN.matcher(step.getGoal() + " " + step.getExecutionId()).find();
+        boolean stops =
+                TEAR_DOWN.matcher(step.getGoal() + " " + step.getExecutionId()).find();
         boolean beforeTests = plan.subList(plan.indexOf(step), plan.size()).stream()
                 .anyMatch(later ->
                         TestConfigurer.runsTests(later) && phaseOf(later).equals(phaseOf(step)));

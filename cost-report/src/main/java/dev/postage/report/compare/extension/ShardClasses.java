@@ -1,7 +1,5 @@
 package dev.postage.report.compare.extension;
 
-import org.apache.maven.model.Plugin;
-import java.util.ArrayList;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Array;
@@ -9,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.maven.execution.MavenSession;
+import org.apache.maven.model.Plugin;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.project.MavenProject;
 
@@ -45,7 +45,7 @@ final class ShardClasses {
                 || session.getProjects().stream().anyMatch(ShardClasses::checksMergedCoverage);
         if (covered && !Boolean.parseBoolean(skip)) {
             module.setContextValue(UNSPLIT, true);
-            
+
             if (number > 1) {
                 plan.removeIf(rule);
             }
@@ -72,9 +72,9 @@ final class ShardClasses {
         File folder = new File(parameters.get("testClassesDirectory"));
         boolean unsplit = module.getContextValue(UNSPLIT) != null || Exchange.lists("unsplit", module);
         if (unsplit) {
- Exchange.report(module, "unsplit", "");
- }
- if (unsplit || hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
+            Exchange.report(module, "unsplit", "");
+        }
+        if (unsplit || hasSuiteFile || hasItems(parameters.value("dependenciesToScan"))) {
             if (number > 1) {
                 parameters.set("skip", true);
             }

@@ -56,7 +56,14 @@ final class NeededStepsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"jib:dockerBuild", "docker:build", "micronaut:docker", "spring-boot:build-image", "install:install", "wagon:upload"})
+            strings = {
+                "jib:dockerBuild",
+                "docker:build",
+                "micronaut:docker",
+                "spring-boot:build-image",
+                "install:install",
+                "wagon:upload"
+            })
     void noTestNeedsTheCopyToPublish(String step) {
         assertThat(leftOut(true, step + "@compile", step + "@pre-integration-test", INTEGRATION_TESTS))
                 .containsExactly(step, step);

@@ -35,7 +35,7 @@ final class InPlaceCountTest {
     private Optional<String> obstacle = Optional.empty();
     private boolean ignoresFailures;
     private boolean failsInEachRun;
- private boolean retriesFail;
+    private boolean retriesFail;
     private boolean passed;
 
     @Test
