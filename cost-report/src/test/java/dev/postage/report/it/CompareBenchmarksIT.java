@@ -74,7 +74,7 @@ final class CompareBenchmarksIT {
                         "Till.add(Till.java:4)",
                         "skipped 1 of 4",
                         "bench.TillBench#breaks was not checked",
-                        "closed")
+                        "IllegalStateException")
                 .containsPattern("Till.add\\S+ +bench.TillBench#adds +[0-9,]+ +86 -> 94 +10 -> 11 ")
                 .containsPattern("Drawer.open\\S+ +bench.DrawerBench#opens +[0-9,]+ +106 -> 56 ")
                 .doesNotContain("idles");
