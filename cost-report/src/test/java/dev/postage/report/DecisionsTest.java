@@ -8,7 +8,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.postage.report.baseline.SuiteFormat;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Waiver;
 import dev.postage.report.verdict.accept.AcceptLine;
@@ -27,11 +26,6 @@ final class DecisionsTest {
         assertUsedOnlyIn("verdict", Waiver.class, "applyTo");
         assertUsedOnlyIn("verdict", Ceiling.class, "covers");
         assertUsedOnlyIn("verdict", AcceptLine.class, "names");
-    }
-
-    @Test
-    void onlyBaselineReadsTheVersionOfASuite() {
-        assertUsedOnlyIn("baseline", SuiteFormat.class, "version");
     }
 
     @Test

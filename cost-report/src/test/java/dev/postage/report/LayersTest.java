@@ -19,8 +19,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.postage.report.cli.session.BuildServer;
 import dev.postage.report.measure.timing.UsageProbe;
-import dev.postage.report.runs.NoiseThresholds;
-import dev.postage.report.verdict.Rule;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.file.Files;
@@ -77,18 +75,6 @@ final class LayersTest {
     @Test
     void packagesFormNoCycles() {
         slices().matching(ROOT + "(**)").should().beFreeOfCycles().check(MAIN);
-    }
-
-    @Test
-    void theRetiredRulesShareOnlyFactsWithTodays() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(packages("verdict.legacy", "verdict.change"))
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(packages("verdict.cause", "verdict.account", "verdict.suite"))
-                        .or(equivalentTo(NoiseThresholds.class))
-                        .or(equivalentTo(Rule.class)))
-                .check(MAIN);
     }
 
     @Test

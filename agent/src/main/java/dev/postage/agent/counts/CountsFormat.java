@@ -63,8 +63,8 @@ package dev.postage.agent.counts;
  *                      block 18. Then count, and count x set-up method: four texts as in block 9, later runs, four
  *                      costs, details as in blocks 18, 21 and 22, and its scaffolding. Then a list of block 22 for
  *                      other threads. Comes after blocks 20 to 23; left out if methods were not totalled
- *   25    unstamped    for each resource of block 23, the same for a digest that leaves out more of the build's commit
- *                      and time. Comes after block 23; left out if all digests are the same
+ *   25    unstamped    for each resource of block 23, a digest that replaces the one there. Comes after block 23;
+ *                      only read, since block 23 now has that digest itself
  *
  *   thread             name text, instructions, blocks, bytes, VM bytes,
  *                      count, then count x (method step, instructions, blocks, bytes),

@@ -97,9 +97,6 @@ public final class CountsWriter {
             if (counts.code().get().resources().isPresent()) {
                 OwnResource.write(counts.code().get().resources().get(), payload);
                 file.block(CountsFormat.RESOURCES);
-                if (OwnResource.writeUnstamped(counts.code().get().resources().get(), payload)) {
-                    file.block(CountsFormat.UNSTAMPED);
-                }
             }
             if (counts.code().get().production().isPresent()) {
                 ProductionBlock.write(counts.code().get().production().get(), payload);

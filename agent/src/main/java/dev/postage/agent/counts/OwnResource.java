@@ -8,21 +8,16 @@ import java.util.List;
  *
  * @param name its path on the class path, with forward slashes
  * @param digest of its content, from 0 to {@link #MAX_DIGEST}; {@link #UNREAD} if the JVM never opened it
- * @param legacyDigest the same with more of the build's commit and time, as older baselines have it
  */
-public record OwnResource(String name, int digest, int legacyDigest) {
+public record OwnResource(String name, int digest) {
     public static final int UNREAD = -1;
     public static final int MAX_DIGEST = 0xFFFF;
-
-    public OwnResource(String name, int digest) {
-        this(name, digest, digest);
-    }
 
     static void write(List<OwnResource> resources, BlockOutput payload) {
         payload.number(resources.size());
         for (OwnResource resource : resources) {
             payload.text(resource.name);
-            payload.number(resource.legacyDigest + 1L);
+            payload.number(resource.digest + 1L);
         }
     }
 
@@ -35,23 +30,12 @@ public record OwnResource(String name, int digest, int legacyDigest) {
         return resources;
     }
 
-    /** Writes the block that tells the two digests apart, if it is needed, and returns whether it is. */
-    static boolean writeUnstamped(List<OwnResource> resources, BlockOutput payload) {
-        boolean needed = false;
-        for (OwnResource resource : resources) {
-            needed |= resource.digest != resource.legacyDigest;
-        }
-        for (int i = 0; needed && i < resources.size(); i++) {
-            payload.number(resources.get(i).digest + 1L);
-        }
-        return needed;
-    }
-
-    static List<OwnResource> readUnstamped(BlockInput payload, List<OwnResource> legacy) throws CountsFormatException {
+    /** Replaces the digests of the resources that an earlier block has listed. */
+    static List<OwnResource> readUnstamped(BlockInput payload, List<OwnResource> listed) throws CountsFormatException {
         List<OwnResource> resources = new ArrayList<>();
-        for (OwnResource known : legacy) {
+        for (OwnResource known : listed) {
             resources.add(new OwnResource(
-                    known.name, CodeBlock.below(MAX_DIGEST + 2, payload, "a digest") - 1, known.legacyDigest));
+                    known.name, CodeBlock.below(MAX_DIGEST + 2, payload, "a digest") - 1));
         }
         return resources;
     }

@@ -58,8 +58,8 @@ final class RawCountsBuilder {
             case CountsFormat.RESOURCES ->
                 code = Optional.of(present(code, "code", start).withResources(Optional.of(OwnResource.read(payload))));
             case CountsFormat.UNSTAMPED -> {
-                List<OwnResource> legacy = present(present(code, "code", start).resources(), "resources", start);
-                code = Optional.of(code.get().withResources(Optional.of(OwnResource.readUnstamped(payload, legacy))));
+                List<OwnResource> listed = present(present(code, "code", start).resources(), "resources", start);
+                code = Optional.of(code.get().withResources(Optional.of(OwnResource.readUnstamped(payload, listed))));
             }
             case CountsFormat.SERVICE -> service = once(service, service(payload), start);
             case CountsFormat.HANDED_OVER ->

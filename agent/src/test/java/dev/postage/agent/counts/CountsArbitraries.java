@@ -139,7 +139,6 @@ final class CountsArbitraries {
                 .as(CodeCounts::new)
                 .flatMap(code -> Combinators.combine(
                                 text(),
-                                Arbitraries.integers().between(OwnResource.UNREAD, OwnResource.MAX_DIGEST),
                                 Arbitraries.integers().between(OwnResource.UNREAD, OwnResource.MAX_DIGEST))
                         .as(OwnResource::new)
                         .list()

@@ -36,6 +36,14 @@ class OldVersionsTest {
                         new OwnResource("unread.txt", OwnResource.UNREAD), new OwnResource("price.txt", 23_509));
     }
 
+    @Test
+    void readsVersion1WithTwoDigestsOfAResource() throws IOException, URISyntaxException {
+        CodeCounts code = read("version-1-unstamped.counts").code().orElseThrow();
+
+        // the first of its digests is 23,509
+        assertThat(code.resources().orElseThrow()).containsExactly(new OwnResource("price.txt", 7));
+    }
+
     private static RawCounts read(String name) throws IOException, URISyntaxException {
         return CountsReader.read(Path.of(OldVersionsTest.class.getResource(name).toURI()));
     }

@@ -31,12 +31,11 @@ import java.util.stream.Stream;
  * The content of a {@link SuiteBaseline}.
  *
  * @param file its entries, without their drift
- * @param details by the names of the entries; those that an earlier release or agent measured have none
+ * @param details by the names of the entries; an entry has none if its one-time work is unknown
  * @param code the code that the tests ran
  * @param strict whether small growth fails its gate too
- * @param format the rules that go with the version of the file
  * @param duplicates the names of the entries that a merge has left twice
- * @param outside the work outside the rows; empty before version 6
+ * @param outside the work outside the rows; empty if it is unknown
  */
 public record SavedSuite(
         BaselineFile file,
@@ -44,7 +43,7 @@ public record SavedSuite(
         SavedCode code,
         Drift drift,
         boolean strict,
-        SuiteFormat format,
+        
         Set<String> duplicates,
         Optional<OutsideWork> outside) {
 
@@ -53,6 +52,9 @@ public record SavedSuite(
 
     /** Ends the data of an entry whose test was failing, and so did only a part of its work. */
     static final String FAILED = "_failed";
+
+    /** Begins a digest that may not cover all of a test's data, so that it can differ although the data is the same. */
+    static final String PARTIAL = "~";
 
     private static final Pattern DESCRIPTOR_AND_PHASE = Pattern.compile("(\\(\\S*\\)\\[*([A-Z]|L\\S+;))? \\w+$");
 
@@ -121,7 +123,7 @@ public record SavedSuite(
             return costs.figures().messages();
         }
 
-        /** The part of {@link #own} that is in the JDK's classes, in the standard metrics; empty in older files. */
+        /** The part of {@link #own} that is in the JDK's classes, in the standard metrics; empty if it is unknown. */
         public Optional<Counts> inJdk() {
             return Optional.ofNullable(costs.methods().get(JDK));
         }
@@ -179,9 +181,7 @@ public record SavedSuite(
                 SuiteRenamer.rekeyed(details, entry),
                 code,
                 drift,
-                strict,
-                format,
-                duplicates,
+                strict, duplicates,
                 outside);
     }
 
@@ -198,7 +198,7 @@ public record SavedSuite(
 
     /** This baseline with the names that its classes, methods and tests have in a suite. */
     public SavedSuite renamedFor(SuiteCost suite) {
-        return format.followsTests() ? SuiteRenamer.rename(this, suite) : this;
+        return SuiteRenamer.rename(this, suite);
     }
 
     /** The entry for a test's first runs ({@link Phase#COLD}) or later runs, under either of its names and with its drift. */
@@ -227,27 +227,23 @@ public record SavedSuite(
     /** Gives each row what its entry covers, which may include scaffolding, or lack the work of other threads. */
     public SuiteCost comparable(SuiteCost suite) {
         return suite.withTests(suite.tests().stream()
-                .filter(test -> format.judgesMainCode() || !test.isSetUp())
-                .filter(test -> format.judgesContainers() || !test.isContainer())
-                .filter(test -> format.judgesRunTest()
-                        || !test.beginsInRunTest()
-                        || findAsWritten(test, Phase.COLD).isPresent())
                 .map(test -> includesScaffolding(test) ? test.withScaffolding() : test)
                 .map(test -> hasOwnThreadOnly(test) ? test.ownThread().orElse(test) : test)
                 .toList());
     }
 
+    /** Whether a row's entry includes its scaffolding. */
     private boolean includesScaffolding(TestCost test) {
         return findAsWritten(test, Phase.COLD)
-                .map(entry -> entry.scaffolding().isEmpty())
-                .orElse(!format.judgesMainCode());
+                .filter(entry -> entry.scaffolding().isEmpty())
+                .isPresent();
     }
 
-    private boolean hasOwnThreadOnly(TestCost test) {
-        return !format.countsHandedOver()
-                || findAsWritten(test, Phase.COLD)
-                        .filter(entry -> entry.details().map(Details::ownThread).orElse(true))
-                        .isPresent();
+    /** Whether a row's entry lacks the work that it hands to other threads. */
+    public boolean hasOwnThreadOnly(TestCost test) {
+        return findAsWritten(test, Phase.COLD)
+                .filter(entry -> entry.details().map(Details::ownThread).orElse(true))
+                .isPresent();
     }
 
     /** Whether a test of this suite ran with other data than in the baseline, or got further, so that its cost says nothing about the code. */
@@ -259,8 +255,7 @@ public record SavedSuite(
                     || (hasOtherRuns(test)
                             && suite.tests().stream().filter(test::prepares).allMatch(this::hasOtherRuns));
         }
-        return format.followsTests()
-                && test.row().kind() == RowKind.TEST
+        return test.row().kind() == RowKind.TEST
                 && (hasOtherRuns(test) || hasOtherSources(test, suite) || isRepaired(test));
     }
 
@@ -289,9 +284,14 @@ public record SavedSuite(
     public boolean hasOtherSources(TestCost test, SuiteCost suite) {
         TestInputs now = suite.code().files().data().get(test.method());
         return dataOf(test)
-                .map(saved -> saved.replace(FAILED, ""))
+                .map(saved -> saved.replace(FAILED, "").replace(PARTIAL, ""))
                 .filter(saved -> !saved.isEmpty() && now != null && now.differFrom(saved, code))
                 .isPresent();
+    }
+
+    /** Whether a test seems to have other data, which may only be because its entry knows a part of it. */
+    public boolean hasUnknownSources(TestCost test, SuiteCost suite) {
+        return dataOf(test).filter(data -> data.startsWith(PARTIAL)).isPresent() && hasOtherSources(test, suite);
     }
 
     /** The same runs may be spread over more JVMs, or be repeated in each. */

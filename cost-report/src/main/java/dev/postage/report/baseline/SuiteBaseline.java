@@ -47,7 +47,7 @@ public final class SuiteBaseline {
                 SavedCode.NONE,
                 Drift.NONE,
                 false,
-                SuiteFormat.CURRENT,
+                
                 Set.of(),
                 Optional.empty());
     }
@@ -118,7 +118,7 @@ public final class SuiteBaseline {
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path attributes = file.resolveSibling(".gitattributes");
-        if (earlier.filter(saved -> saved.format().mergeable()).isEmpty()
+        if (earlier.isEmpty()
                 && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
             OutputFile.write(attributes, GIT_ATTRIBUTES);
         }

@@ -1,5 +1,6 @@
 package dev.postage.report.baseline;
 
+import java.util.regex.Matcher;
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.suite.OutsideWork;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 /** Reads a suite's baseline, by unfolding what {@link SuiteFileWriter} writes into the sections that version 4 has. */
 final class SuiteFileReader {
     private static final Pattern SEPARATOR = Pattern.compile(SuiteFileWriter.SEPARATOR, Pattern.LITERAL);
+    private static final Pattern EARLIER_VERSION = Pattern.compile("baseline-version ([5-9])");
 
     private final SuiteLines more = new SuiteLines();
     /** A merge may leave several, each of which was accepted. */
@@ -23,10 +25,12 @@ final class SuiteFileReader {
     private final List<Line> drift = new ArrayList<>();
     private final Map<String, List<Line>> entries = new LinkedHashMap<>();
     private final Set<String> duplicates = new HashSet<>();
-    private SuiteFormat format = SuiteFormat.of(4);
+    /** The version of the file. Those up to 4 count as 4, into which they are converted. */
+    private int version = 4;
+
     private boolean complete;
     private boolean resourcesListed;
-    private boolean strict = true;
+    private boolean strict;
 
     /** The same file in version 4, without what has been read here. A file of an earlier version stays as it is. */
     List<Line> unfold(List<Line> file) {
@@ -35,15 +39,9 @@ final class SuiteFileReader {
             return file;
         }
         String first = lines.isEmpty() ? "" : lines.get(0).text();
-        format = switch (first) {
-            case "baseline-version 5" -> SuiteFormat.of(5);
-            case "baseline-version 6" -> SuiteFormat.of(6);
-            case "baseline-version 7" -> SuiteFormat.of(7);
-            case "baseline-version 8" -> SuiteFormat.of(8);
-            case "baseline-version 9" -> SuiteFormat.of(9);
-            default -> SuiteFormat.CURRENT;
-        };
-        Header.read(lines, "baseline-version " + format.version());
+        Matcher earlier = EARLIER_VERSION.matcher(first);
+        version = earlier.matches() ? Integer.parseInt(earlier.group(1)) : 10;
+        Header.read(lines, earlier.matches() ? first : SuiteFileWriter.VERSION);
         int shared = lines.stream().map(Line::text).toList().indexOf(BaselineWriter.SHARED);
         if (shared < 0) {
             throw lines.get(lines.size() - 1).cutOff("the final section 'all scenarios' is missing");
@@ -108,18 +106,20 @@ final class SuiteFileReader {
 
     /** As {@link SuiteLines#read}. */
     boolean read(Line line) {
-        return more.read(line, !format.mergeable());
+        return more.read(line, /* ownThread= */ version < 5);
     }
 
     /** What has been read, together with the entries of the same file. */
     SavedSuite suite(BaselineFile file) {
-        return new SavedSuite(
-                file,
-                more.details(),
+        Map<String, SavedSuite.Details> details = more.details();
+        if (version < 10) {
+            // these digests leave out feature files, and data outside the default folders
+            details.replaceAll((name, known) -> known.withData(known.data().map(SavedSuite.PARTIAL::concat)));
+        }
+        return new SavedSuite(file, details,
                 more.code(complete, resourcesListed),
                 Drift.read(drift),
                 strict,
-                format,
                 duplicates,
                 outside.stream().reduce(OutsideWork::max));
     }

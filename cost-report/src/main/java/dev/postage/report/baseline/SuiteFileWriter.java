@@ -38,6 +38,7 @@ import java.util.stream.Collectors;
  */
 final class SuiteFileWriter {
 
+    static final String VERSION = "baseline-version 10";
     static final String COMPLETE = "inventory complete";
     static final String LISTED = "resources listed";
     static final String STRICT = "gate strict";
@@ -68,7 +69,7 @@ final class SuiteFileWriter {
             file.add(SavedSuite.rowName(name), folded(entries.section(name, entry) + details));
         });
         return LeadingComments.GENERATED_FILE + "\n"
-                + Header.text("baseline-version " + suite.format().version())
+                + Header.text(VERSION)
                 + (suite.strict() ? STRICT : DEFAULT) + "\n"
                 + (suite.code().inventory().complete() ? COMPLETE + "\n" : "")
                 + (resources.listed() ? LISTED + "\n" : "")

@@ -77,7 +77,7 @@ final class SuiteUpdate {
                 code,
                 earlier.drift().plus(renewal.cause().orElse(""), drift, current).without(rewritten),
                 renewal.strict(),
-                SuiteFormat.CURRENT,
+                
                 Set.of(),
                 renewal.outside());
     }
@@ -114,7 +114,9 @@ final class SuiteUpdate {
         boolean changed = renewal.cause().isPresent()
                 || hasNewClasses(loaded)
                 || suite.tests().stream().anyMatch(test -> renewal.of(test) == Renewal.Action.REWRITE);
-        if (allRan && (renewal.actions().isEmpty() || !earlier.format().judgesMainCode())) {
+        boolean allRewritten = suite.tests().stream()
+                .allMatch(test -> test.row().unfinished() || renewal.of(test) == Renewal.Action.REWRITE);
+        if (allRan && allRewritten) {
             return loaded;
         }
         SavedCode updated = earlier.code()

@@ -1,5 +1,6 @@
 package dev.postage.report.document;
 
+import dev.postage.report.verdict.Lack;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.postage.report.cost.Amount;
@@ -100,7 +101,7 @@ public record TestSuite(
      * @param handsOver present and true if it is a test whose cost includes work on other threads
      * @param setUp present and true if it is a set-up method, which is only listed if it has grown
      * @param contributors the changes that visibly add to its growth, if it ran several
-     * @param rule the name of the rule that has decided about it; empty without a baseline of version 8 or later
+     * @param rule the name of the rule that has decided about it; empty without a baseline
      * @param causeOnlyCalls only in the JSON of earlier releases, whose cause could have all its growth from a
      *     contributor
      */
@@ -215,12 +216,14 @@ public record TestSuite(
      * @param obstacles the conditions that prevent the comparison, by name
      * @param missingMetrics metrics whose growth is limited but which the baseline did not measure
      * @param otherPlatform present if it comes from another platform
+     * @param lacks what it would need to show all growth
      */
     public record Comparison(
             String name,
             Map<String, Condition> obstacles,
             @OmittedIfEmpty List<MetricId> missingMetrics,
-            Optional<PlatformEffect> otherPlatform) {}
+            Optional<PlatformEffect> otherPlatform,
+ @OmittedIfEmpty List<Lack> lacks) {}
 
     /**
      * The two values of a condition. A value that was not recorded is the empty string.

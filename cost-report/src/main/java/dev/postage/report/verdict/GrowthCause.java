@@ -14,10 +14,6 @@ import java.util.Set;
  */
 public record GrowthCause(
         CodeChange change, List<JudgedTest> tests, List<CodeChange> alternatives, Set<MethodKey> unmeasured) {
-    /** A cause that is not known to be unmeasured in any test. */
-    public GrowthCause(CodeChange change, List<JudgedTest> tests, List<CodeChange> alternatives) {
-        this(change, tests, alternatives, Set.of());
-    }
 
     /** Whether the change was not seen to grow by enough in any of its tests. */
     public boolean isIndirect() {

@@ -76,7 +76,7 @@ public record JudgedSuite(
                         account.changed(),
                         account.outside(),
                         methods,
-                        account.needsMostWork()));
+                        account.lacking()));
     }
 
     /** The rows that a report lists. A set-up method is only worth a reader's time if it has grown. */

@@ -5,7 +5,6 @@ import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.suite.RowKind;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
  * @param edited whether it ran test code or read test data that has changed since the baseline, even if it did not grow
  * @param contributors the changes that visibly add to its growth, if it ran several
  * @param editedGrowth present if it has grown by enough to fail, but may do other work than at the base
- * @param rule the name of the {@link Rule} that has decided about it; empty before that, and for older baselines
+ * @param rule the name of the {@link Rule} that has decided about it; empty before that
  */
 public record JudgedTest(
         TestCost cost,
@@ -95,7 +94,7 @@ public record JudgedTest(
         return entry(phase).map(SavedSuite.Entry::costs);
     }
 
-    /** Whether both this run and the baseline tell the test's own cost from one-time work. Earlier releases did not. */
+    /** Whether both this run and the baseline tell the test's own cost from one-time work.  */
     public boolean comparesOwnCost() {
         return cost.details().isPresent()
                 && entry(Phase.STEADY).flatMap(SavedSuite.Entry::details).isPresent();
@@ -128,7 +127,7 @@ public record JudgedTest(
                 : new LimitCheck(limit, mean(measure), before, Optional.empty(), LimitCheck.Outcome.UNCHECKED);
     }
 
-    /** The mean of a run, without one-time work if that can be left out on both sides. */
+    /** The mean of a run, without one-time work if it is compared with a baseline. */
     public Amount mean(Measure measure) {
         RunCosts runs = compared().runs(measure.phase());
         Counts oneTime = leavesOutOneTime(measure)
@@ -143,8 +142,8 @@ public record JudgedTest(
         Counts oneTime = leavesOutOneTime(measure)
                 ? entry(Phase.STEADY)
                         .flatMap(SavedSuite.Entry::details)
-                        .orElseThrow()
-                        .oneTime()
+                        .map(SavedSuite.Details::oneTime)
+                        .orElse(Counts.ZERO)
                 : Counts.ZERO;
         return before(measure.phase())
                 .map(Recorded::figures)
@@ -152,17 +151,12 @@ public record JudgedTest(
                 .map(figures -> new Amount(metric.of(figures.steady()) - metric.of(oneTime), figures.messages()));
     }
 
-    /** Limits on {@code cold.} numbers are about one-time work too. */
+    /**
+     * Limits on {@code cold.} numbers are about one-time work too. If an entry does not know its own, its total is the
+     * most that the test can have cost.
+     */
     boolean leavesOutOneTime(Measure measure) {
-        return measure.phase() == Phase.STEADY
-                && comparesOwnCost()
-                && (!measure.id().type().growsWithClassLoading() || knowsOneTimeReads());
-    }
-
-    /** An entry that predates {@code file.reads} has its one-time work only in the standard metrics. */
-    private boolean knowsOneTimeReads() {
-        return before(Phase.STEADY).orElseThrow().figures().metrics().stream()
-                .anyMatch(metric -> metric.type() == MetricType.FILE_READS);
+        return measure.phase() == Phase.STEADY && cost.details().isPresent() && entry(Phase.STEADY).isPresent();
     }
 
     /** The limits on growth that it breaks. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param changed the methods of the main code that are new or have changed, as far as the baseline can tell
  * @param outside the large growth of startup and of the remainder
  * @param inBackground the changed methods that were compared on threads that worked for no row
- * @param needsMostWork false if any checked row checks the methods that it runs, as for older baselines
+ * @param lacking what a saved baseline lacks, if that could hide growth
  */
 public record SuiteAccount(
         Map<MethodKey, Unchecked> unchecked,
@@ -31,13 +31,18 @@ public record SuiteAccount(
         List<CodeChange> changed,
         List<LargeGrowth> outside,
         Set<MethodKey> inBackground,
-        boolean needsMostWork) {
+        Set<Lack> lacking) {
     public static final SuiteAccount NONE =
-            new SuiteAccount(Map.of(), Set.of(), List.of(), List.of(), List.of(), Set.of(), true);
+            new SuiteAccount(Map.of(), Set.of(), List.of(), List.of(), List.of(), Set.of(), Set.of());
 
     /** The same account for other changes, such as those of all modules. */
     public SuiteAccount withChanged(List<CodeChange> methods) {
-        return new SuiteAccount(unchecked, tolerated, absent, methods, outside, inBackground, needsMostWork);
+        return new SuiteAccount(unchecked, tolerated, absent, methods, outside, inBackground, lacking);
+    }
+
+    /** The same account for a baseline that lacks these things. */
+    public SuiteAccount withLacking(Set<Lack> lacks) {
+        return new SuiteAccount(unchecked, tolerated, absent, changed, outside, inBackground, lacks);
     }
 
     /**
@@ -84,8 +89,7 @@ public record SuiteAccount(
                 .filter(change -> change.kind() == CodeChange.Kind.ADDED)
                 .forEach(change -> rest.remove(change.key()));
         checked.entrySet()
-                .removeIf(each -> needsMostWork
-                        && each.getValue().instructions()
+                .removeIf(each ->  each.getValue().instructions()
                                 < rest.getOrDefault(each.getKey(), Counts.ZERO).instructions());
         return Stream.concat(checked.keySet().stream(), inBackground.stream()).collect(Collectors.toSet());
     }

@@ -30,7 +30,11 @@ public final class SuiteGapRules {
                     "missing metric",
                     "A limit is on a metric that one side did not count.",
                     it -> !it.suite().missingInBaseline().isEmpty()
-                            || !it.suite().unmeasured().isEmpty()));
+                            || !it.suite().unmeasured().isEmpty()),
+            new Rule<>(
+                    "outdated baseline",
+                    "Something may have changed since a baseline was saved, and it lacks figures that could show growth.",
+                    it -> !it.suite().account().lacking().isEmpty()));
 
     /** A suite, and whether it is to be saved as a baseline, which also needs complete counts. */
     public record Facts(JudgedSuite suite, boolean saving) {}

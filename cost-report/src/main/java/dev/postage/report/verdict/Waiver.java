@@ -22,8 +22,6 @@ public enum Waiver {
     OTHER_DATA("its test data has changed"),
     RANDOM_DATA("it could not be given the same random data at both commits"),
     REPAIRED("it failed when the baseline was saved"),
-    OUTLIER("it is the only one that grew among many tests that ran no changed code"),
-    UNEXPLAINED("the changed code that it ran allocates nothing and calls nothing"),
     UNCONFIRMED("it ran changed code, but its growth is within the noise of this run"),
     UNMEASURED("the changed code that it ran does not account for that growth"),
     MOVED("it has taken over work that another test did in the baseline"),

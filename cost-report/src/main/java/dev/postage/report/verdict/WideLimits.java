@@ -1,7 +1,6 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.SavedSuite;
-import dev.postage.report.baseline.SuiteFormat;
 import dev.postage.report.baseline.SuiteLimits;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Measure;
@@ -80,11 +79,10 @@ public final class WideLimits {
      *
      * @param strict the row, checked against its strict limits
      * @param metrics the metrics that were measured
-     * @param format that of its baseline
      * @param mainSaving as in {@link Trade}
      */
     public static JudgedTest check(
-            JudgedTest strict, List<MetricId> metrics, SuiteFormat format, ToLongFunction<JudgedTest> mainSaving) {
+            JudgedTest strict, List<MetricId> metrics,  ToLongFunction<JudgedTest> mainSaving) {
         if (strict.entry(Phase.STEADY).isEmpty()) {
             return strict;
         }
@@ -97,7 +95,7 @@ public final class WideLimits {
                 .map(strict::check)
                 .map(check -> applies(ADDED_STEPS, strict, check) ? sinceAccepted(strict, check) : check)
                 .map(check ->
-                        format.judgedByMethods() && applies(ANY_RUN, strict, check) ? inAllRuns(strict, check) : check)
+                         applies(ANY_RUN, strict, check) ? inAllRuns(strict, check) : check)
                 // most rows have no I/O at all
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0

@@ -38,24 +38,16 @@ final class ResourceDigest {
     static OwnResource of(File root, String name, InputStream content) throws IOException {
         try (content) {
             String head = head(name, content);
-            CRC32 legacy = new CRC32();
-            CRC32 checksum = new CRC32();
             Optional<String> source = source(root, name);
-            String unstamped = source.isEmpty() ? head : BuildMetadata.withoutStamps(head, source.get());
             String bare = source.isEmpty()
                     ? head
                     : BuildMetadata.withoutStamps(BuildMetadata.withoutDetails(head, source.get()), source.get());
-            // older baselines keep the details of the commit, and the oldest also keep its hash
-            legacy.update((bare.equals(unstamped) ? head : unstamped).getBytes(StandardCharsets.ISO_8859_1));
+            CRC32 checksum = new CRC32();
             checksum.update(bare.getBytes(StandardCharsets.ISO_8859_1));
             for (String more = next(content); !more.isEmpty(); more = next(content)) {
-                legacy.update(more.getBytes(StandardCharsets.ISO_8859_1));
                 checksum.update(more.getBytes(StandardCharsets.ISO_8859_1));
             }
-            return new OwnResource(
-                    name,
-                    (int) checksum.getValue() & OwnResource.MAX_DIGEST,
-                    (int) legacy.getValue() & OwnResource.MAX_DIGEST);
+            return new OwnResource(name, (int) checksum.getValue() & OwnResource.MAX_DIGEST);
         }
     }
 

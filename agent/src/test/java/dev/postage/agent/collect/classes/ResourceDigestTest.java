@@ -141,14 +141,6 @@ final class ResourceDigestTest {
     }
 
     @Test
-    void theLegacyDigestKeepsTheDetails() throws IOException {
-        int withoutHash = digest("id=\nbuild.host=one");
-        Files.createDirectories(module.resolve("src/main/java"));
-
-        assertThat(read("id=4632c144\nbuild.host=one").legacyDigest()).isEqualTo(withoutHash);
-    }
-
-    @Test
     void aPlaceholderTellsWhatAnyValueIs() throws IOException {
         writeSource("From ${git.branch} on @maven.build.timestamp@\nbatch=${batch}");
 
@@ -165,14 +157,6 @@ final class ResourceDigestTest {
         writeSource("seed=14fe90ba");
 
         assertThat(digest("seed=14fe90ba")).isNotEqualTo(before);
-    }
-
-    @Test
-    void theLegacyDigestKeepsTheHash() throws IOException {
-        int withoutSources = digest("4632c144");
-        Files.createDirectories(module.resolve("src/main/java"));
-
-        assertThat(read("4632c144").legacyDigest()).isEqualTo(withoutSources).isNotEqualTo(digest("4632c144"));
     }
 
     private void writeSource(String text) throws IOException {

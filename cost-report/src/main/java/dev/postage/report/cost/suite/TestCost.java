@@ -3,7 +3,6 @@ package dev.postage.report.cost.suite;
 import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.agent.counts.ProductionCounts;
-import dev.postage.agent.library.GeneratedTests;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
@@ -70,11 +69,6 @@ public record TestCost(
     /** Whether it is a set-up that declares tests, such as a {@code @TestFactory} or Kotest's {@code When}. */
     public boolean isContainer() {
         return isSetUp() && method.name().endsWith(ProductionCounts.CONTAINER);
-    }
-
-    /** Whether it is a JUnit 3 test without an ordinary test method, such as a static one. */
-    public boolean beginsInRunTest() {
-        return jvmName.startsWith(GeneratedTests.RUN_TEST + " ");
     }
 
     /** Whether it is a container whose name begins that of this test. */

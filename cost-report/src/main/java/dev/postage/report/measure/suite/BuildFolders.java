@@ -3,14 +3,12 @@ package dev.postage.report.measure.suite;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.postage.report.cost.code.changes.TestInputs;
 import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.code.classes.ProjectDigester;
 import dev.postage.report.cost.code.loops.DataMappings;
 import dev.postage.report.cost.code.tests.TestCode;
 import dev.postage.report.cost.code.tests.TestData;
 import dev.postage.report.files.ResourceFile;
-import dev.postage.report.runs.MethodKey;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -170,22 +168,6 @@ public record BuildFolders(Path module, Path output, BuildLayout layout) {
         }
         return new TestData(
                 code, resources.keySet(), path -> checksum(resources.get(path)), path -> start(resources.get(path)));
-    }
-
-    /**
-     * The data of each of these tests that has any. An older baseline only covers the default folders. That must not
-     * make a test look edited, which would excuse its growth.
-     */
-    Map<MethodKey, TestInputs> sources(TestData data, Set<MethodKey> tests) throws IOException {
-        Map<MethodKey, TestInputs> sources = new HashMap<>();
-        tests.forEach(test -> data.of(test).ifPresent(found -> sources.put(test, found)));
-        BuildFolders usual = new BuildFolders(module, output);
-        if (!sources.isEmpty() && !usual.testFolders().equals(testFolders())) {
-            TestData legacy = usual.testData(usual.classes(true));
-            sources.replaceAll(
-                    (test, found) -> legacy.of(test).map(found::withLegacy).orElse(found));
-        }
-        return sources;
     }
 
     /** The folders that hold nothing but its tests: their classes, sources and data. */

@@ -52,7 +52,7 @@ final class CodeReader {
     private final Map<MethodKey, Long> executed = new HashMap<>();
     private final Map<MethodKey, String> otherThreads = new HashMap<>();
     private final SortedMap<String, SortedSet<String>> resources = new TreeMap<>();
-    private final Map<String, SortedSet<String>> legacyResources = new HashMap<>();
+    
     private boolean resourcesListed = true;
 
     /**
@@ -81,9 +81,6 @@ final class CodeReader {
         Set<String> digests = resources.computeIfAbsent(resource.name(), name -> new TreeSet<>());
         if (resource.digest() != OwnResource.UNREAD) {
             digests.add(HexFormat.of().toHexDigits((short) resource.digest()));
-            legacyResources
-                    .computeIfAbsent(resource.name(), name -> new TreeSet<>())
-                    .add(HexFormat.of().toHexDigits((short) resource.legacyDigest()));
         }
     }
 
@@ -178,7 +175,7 @@ final class CodeReader {
             built.addAll(build.classes(false, classes));
             built.addAll(tests);
             TestData ofBuild = build.testData(tests);
-            data.putAll(build.sources(ofBuild, rows));
+            rows.forEach(row -> ofBuild.of(row).ifPresent(inputs -> data.put(row, inputs)));
             providers.addAll(ofBuild.providers(rows));
         }
         return new ProjectFiles(
@@ -186,7 +183,7 @@ final class CodeReader {
                 built,
                 data,
                 providers,
-                new MainResources(resources, legacyResources, resourcesListed && !classNames.isEmpty()));
+                new MainResources(resources,  resourcesListed && !classNames.isEmpty()));
     }
 
     /** The binary names of the project's classes that the JVMs so far have loaded. */

@@ -1,5 +1,6 @@
 package dev.postage.report.measure.suite;
 
+import dev.postage.report.verdict.suite.BaselineLacks;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Renewal;
 import dev.postage.report.baseline.SavedSuite;
@@ -69,7 +70,10 @@ public record SuiteGate(
         Rerun second = recorded.flatMap(saved -> rerun.map(
                         again -> Rerun.of(saved.comparable(again), ChangedMethods.between(saved.code(), suite.code()))))
                 .orElse(new Rerun.NotTried());
-        return judge(suite, recorded, second, new Base.Saved());
+        JudgedSuite judged = judge(suite, recorded, second, new Base.Saved());
+        return judged.isCompared()
+                ? judged.with(judged.account().withLacking(BaselineLacks.of(recorded.orElseThrow(), suite)))
+                : judged;
     }
 
     /**
@@ -205,7 +209,7 @@ public record SuiteGate(
 
     private Renewal renewal(SuiteCost suite, Optional<SavedSuite> earlier) throws IOException {
         boolean strictly = isStrict(earlier);
-        if (earlier.filter(it -> it.format().mergeable() && it.strict() == strictly)
+        if (earlier.filter(it ->  it.strict() == strictly)
                 .isEmpty()) {
             return Renewal.complete(strictly);
         }

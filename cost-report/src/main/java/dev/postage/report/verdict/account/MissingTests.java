@@ -102,6 +102,6 @@ public record MissingTests(
                         account.changed(),
                         account.outside(),
                         account.inBackground(),
-                        account.needsMostWork()));
+                        account.lacking()));
     }
 }

@@ -55,10 +55,8 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
                         .ifPresent(reason -> unchecked.put(row.cost().method(), reason)));
         List<CodeChange> changed = baseline.map(saved -> ChangedMethods.between(saved.code(), suite.code()))
                 .orElse(List.of());
-        boolean named = baseline.map(saved -> saved.format().judgedByMethods()).orElse(false);
         List<JudgedTest> rows = judged.tests().stream()
-                .map(row -> named
-                        ? row.decidedBy(ruleOf(
+                .map(row -> baseline.isPresent() ? row.decidedBy(ruleOf(
                                 row,
                                 Optional.ofNullable(unchecked.get(row.cost().method()))))
                         : row)
@@ -72,7 +70,7 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
                         baseline.map(saved -> OutsideGrowth.of(judged, saved, base))
                                 .orElse(List.of()),
                         Set.of(),
-                        baseline.map(saved -> saved.format().judgesMainCode()).orElse(true)));
+                        Set.of()));
     }
 
     /** Leaves out the static initialisers that ran. They are compared as startup, and can never be part of a row. */
@@ -161,11 +159,11 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
         }
         return row.edited()
                 ? Optional.of(Unchecked.EDITED)
-                : isWaived(row, saved) ? Optional.of(Unchecked.WAIVED) : Optional.empty();
+                : isWaived(row) ? Optional.of(Unchecked.WAIVED) : Optional.empty();
     }
 
     /** Whether only a waiver keeps it from failing. Growth that is too small to fail has been checked, whatever its cause. */
-    private boolean isWaived(JudgedTest row, SavedSuite saved) {
+    private boolean isWaived(JudgedTest row) {
         Set<Waiver> conclusive = EnumSet.of(
                 Waiver.SMALL,
                 Waiver.PASSED_RERUN,
@@ -177,16 +175,13 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
                         .map(LimitCheck::waiver)
                         .anyMatch(it -> it.isPresent() && conclusive.stream().noneMatch(kind -> kind.explains(it)))
                 && (strict
-                        || !WideLimits.check(row, judged.cost().metrics(), saved.format(), base::mainSaving)
+                        || !WideLimits.check(row, judged.cost().metrics(),  base::mainSaving)
                                 .grown()
                                 .isEmpty());
     }
 
-    /** Chance and test data must not fail a build, and nor must an edit to the tests alone. An older baseline keeps its verdict. */
-    private Set<Unchecked> tolerated(List<CodeChange> changed) {
-        if (baseline.filter(saved -> !saved.format().requiresCheckedRows()).isPresent()) {
-            return EnumSet.complementOf(EnumSet.of(Unchecked.NEW));
-        }
+    /** Chance and test data must not fail a build, and nor must an edit to the tests alone. */
+    private static Set<Unchecked> tolerated(List<CodeChange> changed) {
         return changed.isEmpty()
                 ? EnumSet.of(
                         Unchecked.WAIVED,

@@ -11,7 +11,6 @@ import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Severity;
-import dev.postage.report.verdict.change.CauseFinder;
 import dev.postage.report.verdict.change.GrowthSize;
 import dev.postage.report.verdict.change.OwnGrowth;
 import dev.postage.report.verdict.change.SuiteChanges;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Measures the changed code in each row that has grown, and applies the {@link GrowthRule}s. Not thread-safe. */
-public final class MeasuredRules implements CauseFinder {
+public final class MeasuredRules  {
     private final SuiteFacts facts;
     private final SuiteChanges changes;
 
@@ -37,7 +36,7 @@ public final class MeasuredRules implements CauseFinder {
         this.changes = changes;
     }
 
-    @Override
+    /** The same suite with causes and waivers. A row stays as it is if its own cost cannot be told from one-time work. */
     public JudgedSuite explain(JudgedSuite checked, GrowthSize size) {
         Map<MethodKey, JudgedTest> judged = new HashMap<>();
         CauseList causes = new CauseList(changes.changedResources());

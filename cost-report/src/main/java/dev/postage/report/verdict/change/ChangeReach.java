@@ -185,9 +185,4 @@ public final class ChangeReach {
     public boolean ranUnknownCode(OwnGrowth test, SavedCode baseline) {
         return test.code().anyMatch(method -> methods.containsKey(method) && !baseline.knows(method.className()));
     }
-
-    /** The {@linkplain CodeChange#token tokens} of the methods that it calls and the types that it allocates. */
-    public List<String> callsOf(CodeChange caller) {
-        return methods.containsKey(caller.key()) ? methods.get(caller.key()).calls() : List.of();
-    }
 }

@@ -50,11 +50,6 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
         return !now().uses().isEmpty() && now().arguments() == before().arguments();
     }
 
-    /** If so, it has probably become the first test to use something. */
-    public boolean hasMoreOneTimeWork() {
-        return oneTimeGrowth() > 0;
-    }
-
     /** In instructions, over all its runs. */
     public long oneTimeGrowth() {
         return now().oneTime(test.compared().available(Phase.STEADY)).instructions()
@@ -72,10 +67,6 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
 
     private SavedSuite.Details before() {
         return test.entry(Phase.STEADY).flatMap(SavedSuite.Entry::details).orElseThrow();
-    }
-
-    public boolean breaks(MetricId metric) {
-        return grown.stream().anyMatch(check -> check.limit().measure().id().equals(metric));
     }
 
     /** Whether it makes more SQL statements, HTTP calls or the like. */

@@ -12,14 +12,12 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
 import dev.postage.report.verdict.JudgedTest;
-import dev.postage.report.verdict.Waiver;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -40,13 +38,12 @@ public final class SuiteChanges {
      * @param inlined the changed inline functions, which the suite's rows must already list
      */
     public SuiteChanges(SavedSuite baseline, JudgedSuite suite, Set<String> sameSource, InlinedChanges inlined) {
-        boolean byMethods = baseline.format().judgedByMethods();
         this.baseline = baseline;
         this.now = suite.cost();
         this.inlined = inlined;
-        this.code = byMethods ? withNewCode(sameSource, suite.tests()) : CodeDiff.between(baseline.code(), now.code());
+        this.code = withNewCode(sameSource, suite.tests());
         this.reach =
-                new ChangeReach(code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), byMethods);
+                new ChangeReach(code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), /* anySetUp= */ true);
         baseline.changedResources(now)
                 .forEach(change -> resources.put(
                         change, now.code().files().classesNaming(change.key().className())));
@@ -86,7 +83,7 @@ public final class SuiteChanges {
 
     private static CodeChange addedTest(MethodKey test) {
         return new CodeChange(
-                CodeChange.Kind.ADDED, test, "", 0, /* ofTests= */ true, false, Optional.empty(), Optional.empty());
+                CodeChange.Kind.ADDED, test, "", 0, /* ofTests= */ true, false);
     }
 
     /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */
@@ -130,12 +127,6 @@ public final class SuiteChanges {
                 .toList();
     }
 
-    /** The changed resources that the row's classes name, or else all, since a framework reads them for every row. */
-    public List<CodeChange> resourcesOf(OwnGrowth row) {
-        List<CodeChange> named = resourcesNamedBy(row);
-        return named.isEmpty() ? changedResources() : named;
-    }
-
     public List<CodeChange> resourcesNamedBy(OwnGrowth row) {
         return resources.keySet().stream()
                 .filter(change -> row.code().map(MethodKey::className).anyMatch(resources.get(change)::contains))
@@ -144,11 +135,6 @@ public final class SuiteChanges {
 
     public List<CodeChange> changedResources() {
         return List.copyOf(resources.keySet());
-    }
-
-    /** Whether any change that reaches the row has a new call or allocation. */
-    public boolean callsMore(OwnGrowth row) {
-        return reaching(row).stream().anyMatch(CodeChange::callsMore);
     }
 
     /** Whether any such change is in the test code, or the row's data has changed. */
@@ -178,13 +164,5 @@ public final class SuiteChanges {
 
     public boolean hasOtherData(OwnGrowth row) {
         return baseline.hasOtherData(row.test().cost(), now);
-    }
-
-    /** Why the row's growth says nothing about the changed code; empty if it is unedited and ran such code. */
-    public Optional<Waiver> excuse(OwnGrowth row) {
-        if (reaching(row).isEmpty()) {
-            return Optional.of(reach.ranUnknownCode(row, baseline.code()) ? Waiver.UNKNOWN_CODE : Waiver.SAME_CODE);
-        }
-        return isEdited(row) ? Optional.of(Waiver.OTHER_TEST) : Optional.empty();
     }
 }

@@ -214,9 +214,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
                 whole.sourceFile(),
                 line,
                 whole.ofTests(),
-                whole.callsMore(),
-                whole.redirect(),
-                whole.costBefore());
+                whole.callsMore());
         return new HotCause(atLine, /* measured= */ true, actionAt(method, line), method.assignsFieldAt(line));
     }
 

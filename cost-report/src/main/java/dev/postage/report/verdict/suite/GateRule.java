@@ -16,11 +16,9 @@ import dev.postage.report.verdict.WideLimits;
 import dev.postage.report.verdict.cause.Base;
 import dev.postage.report.verdict.cause.MeasuredRules;
 import dev.postage.report.verdict.cause.Rerun;
-import dev.postage.report.verdict.change.CauseFinder;
 import dev.postage.report.verdict.change.GrowthSize;
 import dev.postage.report.verdict.change.OwnGrowth;
 import dev.postage.report.verdict.change.SuiteChanges;
-import dev.postage.report.verdict.legacy.LegacyRules;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides which growth fails a suite, and which only gets a notice. Each row has strict and wide limits, and
- * a {@link CauseFinder} says whether growth beyond each of them counts.
+ * the {@link MeasuredRules} say whether growth beyond each of them counts.
  *
  * @param strict whether all growth that changed code explains fails
  */
@@ -49,19 +47,12 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
         SuiteChanges changes = new SuiteChanges(baseline, checked, base.sameSource(), base.inlined());
         JudgedSuite marked =
                 checked.map(row -> row.comparesOwnCost() && changes.isEdited(OwnGrowth.of(row)) ? row.asEdited() : row);
-        CauseFinder rules = baseline.format().judgedByMethods()
-                ? new MeasuredRules(changes, marked, base, rerun, strict)
-                : new LegacyRules(changes, checked);
-        if (rules instanceof MeasuredRules measured) {
-            marked = marked.map(row -> withEditedGrowth(row, measured, checked.cost()));
-        }
+        MeasuredRules rules = new MeasuredRules(changes, marked, base, rerun, strict);
+        marked = marked.map(row -> withEditedGrowth(row, rules, checked.cost()));
         JudgedSuite notable = strict ? marked : marked.map(this::withoutTrifles);
         JudgedSuite small = rules.explain(notable.map(rerun::clear), GrowthSize.SMALL);
-        if (strict && !baseline.format().hasWideLimits()) {
-            return small;
-        }
         JudgedSuite widened =
-                marked.map(row -> WideLimits.check(row, checked.cost().metrics(), baseline.format(), base::mainSaving));
+                marked.map(row -> WideLimits.check(row, checked.cost().metrics(),  base::mainSaving));
         JudgedSuite large = rules.explain(widened.map(rerun::clear), GrowthSize.LARGE);
         return strict ? failOnBoth(large, small) : failOnLarge(large, small);
     }
@@ -81,7 +72,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
                 .map(part -> part.checked(limits))
                 .filter(JudgedTest::comparesOwnCost)
                 .flatMap(part -> Stream.of(
-                                WideLimits.check(part, suite.metrics(), baseline.format(), base::mainSaving), part)
+                                WideLimits.check(part, suite.metrics(),  base::mainSaving), part)
                         .limit(strict ? 2 : 1))
                 .map(part -> new OwnGrowth(
                         part,
@@ -103,8 +94,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
     }
 
     private JudgedTest withoutTrifles(JudgedTest row) {
-        JudgedTest notable = WideLimits.withoutTrifles(row);
-        return baseline.format().judgedByMethods() ? WideLimits.waiveTrade(notable, base::mainSaving) : notable;
+        return WideLimits.waiveTrade(WideLimits.withoutTrifles(row), base::mainSaving);
     }
 
     /** The default gate: large growth fails, and small growth in any other row is a notice. */

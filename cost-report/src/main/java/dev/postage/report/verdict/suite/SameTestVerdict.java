@@ -46,7 +46,7 @@ public record SameTestVerdict(JudgedSuite trial, Map<MethodKey, JudgedTest> repl
                         account.changed(),
                         account.outside(),
                         account.inBackground(),
-                        account.needsMostWork()));
+                        account.lacking()));
     }
 
     private List<GrowthCause> merged(List<GrowthCause> today, List<GrowthCause> ofTrial) {

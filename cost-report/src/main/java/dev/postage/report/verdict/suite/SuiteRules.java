@@ -35,7 +35,7 @@ public final class SuiteRules {
     /** For the hot methods in such a comparison. */
     public static final List<Rule<?>> HOT_METHODS = HotRules.ALL;
 
-    /** For a baseline of version 8 or later. */
+    /** For a saved baseline. */
     public static final List<Rule<?>> SINCE_SAVING = listOf(
             List.of(SuiteBooks.FAILING_TEST, SuiteBooks.NEW_TEST, WideLimits.ADDED_STEPS, WideLimits.ANY_RUN),
             GrowthRule.SINCE_SAVING,

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -186,9 +185,7 @@ final class ChangedLineWasteTest {
                 "Shop.java",
                 7,
                 /* ofTests= */ false,
-                /* callsMore= */ true,
-                Optional.empty(),
-                Optional.empty());
+                /* callsMore= */ true);
         EditedMethod method = new EditedMethod(
                 SELL,
                 change,

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +18,7 @@ final class BuildFoldersTest {
     private static final MethodKey TEST = new MethodKey("ShopTest", "orders", "()V");
 
     @Test
-    void aResourceFolderThatAnOlderBaselineLacksIsNoEdit(@TempDir Path module) throws IOException {
+    void everyResourceFolderOfTheBuildHasTestData(@TempDir Path module) throws IOException {
         Path output = module.resolve("target");
         Path classes = output.resolve("test-classes");
         Path usual = Files.createDirectories(module.resolve("src/test/resources"));
@@ -33,18 +32,15 @@ final class BuildFoldersTest {
         Files.writeString(extra.resolve("orders.csv"), "2");
         BuildFolders build =
                 new BuildFolders(module, output, new BuildLayout(List.of(), List.of(classes), List.of(usual, extra)));
-        String older = sources(new BuildFolders(module, output)).digest();
+        
         String current = sources(build).digest();
 
-        assertThat(current).isNotEqualTo(older);
-        assertThat(sources(build).differFrom(older, SavedCode.NONE)).isFalse();
-        Files.writeString(extra.resolve("orders.csv"), "3");
+        assertThat(sources(build).differFrom(current, SavedCode.NONE)).isFalse();
+Files.writeString(extra.resolve("orders.csv"), "3");
         assertThat(sources(build).differFrom(current, SavedCode.NONE)).isTrue();
-        Files.writeString(usual.resolve("prices.csv"), "4");
-        assertThat(sources(build).differFrom(older, SavedCode.NONE)).isTrue();
-    }
+        }
 
     private static TestInputs sources(BuildFolders build) throws IOException {
-        return build.sources(build.testData(build.classes(true)), Set.of(TEST)).get(TEST);
+        return build.testData(build.classes(true)).of(TEST).orElseThrow();
     }
 }

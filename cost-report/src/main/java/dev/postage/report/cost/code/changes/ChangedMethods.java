@@ -126,6 +126,6 @@ public final class ChangedMethods {
                 .orElse(method.lines().get(0))
                 .number();
         return new CodeChange(
-                kind, method.key(), method.sourceFile(), line, false, false, Optional.empty(), Optional.empty());
+                kind, method.key(), method.sourceFile(), line, false, false);
     }
 }

@@ -1,10 +1,7 @@
 package dev.postage.report.cost.code.changes;
 
 import dev.postage.report.cost.code.classes.MethodCode;
-import dev.postage.report.cost.code.classes.MethodDigester;
-import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
-import java.util.Optional;
 
 /**
  * A method, class declaration, library or resource that differs from a baseline's.
@@ -15,8 +12,6 @@ import java.util.Optional;
  *     first line; 0 if it is unknown
  * @param ofTests whether it is part of the project's tests
  * @param callsMore whether it has a call or an allocation that it did not have
- * @param redirect the token of the new call, if the edit has only put that call in place of others
- * @param costBefore as in {@link SavedMethod#cost}
  */
 public record CodeChange(
         Kind kind,
@@ -24,19 +19,7 @@ public record CodeChange(
         String sourceFile,
         int line,
         boolean ofTests,
-        boolean callsMore,
-        Optional<String> redirect,
-        Optional<Counts> costBefore) {
-
-    /** Whether the edit has only made it call that method instead of another, or with other parameters. */
-    public boolean redirectsTo(CodeChange callee) {
-        return !equals(callee) && redirect.equals(Optional.of(callee.token()));
-    }
-
-    /** What stands for a call of this method in {@link #redirect} and {@link MethodCode#calls()}. */
-    public String token() {
-        return MethodDigester.tokenOfCall(key);
-    }
+        boolean callsMore) {
 
     /** How it differs, starting with the kind that most directly explains growth. */
     public enum Kind {

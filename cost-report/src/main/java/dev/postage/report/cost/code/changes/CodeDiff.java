@@ -60,7 +60,7 @@ public final class CodeDiff {
         classes.forEach((name, methods) -> {
             if (known.contains(CompiledClass.topLevel(name))) {
                 List<SavedMethod> saved = before.classes().getOrDefault(name, List.of());
-                changes.addAll(new CodeDiff(saved).changes(comparable(methods, saved)));
+                changes.addAll(new CodeDiff(saved).changes(methods));
                 inDetail(saved, methods, newMethodsDeclare).ifPresent(changes::add);
             }
         });
@@ -81,15 +81,6 @@ public final class CodeDiff {
     private static boolean hasLostAny(List<SavedMethod> saved, List<MethodCode> methods) {
         Set<String> now = methods.stream().map(CodeDiff::identity).collect(Collectors.toSet());
         return saved.stream().anyMatch(each -> !each.exact().isEmpty() && !now.contains(identity(each)));
-    }
-
-    /** A coarse digest only counts if the baseline has it too. */
-    private static List<MethodCode> comparable(List<MethodCode> methods, List<SavedMethod> saved) {
-        return methods.stream()
-                .filter(method -> !Set.of(MethodCode.FILE, MethodCode.MEMBERS)
-                                .contains(method.key().name())
-                        || saved.stream().anyMatch(each -> each.hasNameOf(method)))
-                .toList();
     }
 
     /** Finds an edit that only the exact digests show, or a new member that a framework may discover. */
@@ -127,10 +118,10 @@ public final class CodeDiff {
                 ? new MethodKey(className, MethodCode.MEMBERS, "")
                 : new MethodKey(CompiledClass.topLevel(className), MethodCode.FILE, "");
         return new CodeChange(
-                Kind.DECLARATION, key, member.sourceFile(), 0, false, false, Optional.empty(), Optional.empty());
+                Kind.DECLARATION, key, member.sourceFile(), 0, false, false);
     }
 
-    /** A coarse digest only counts if no finer one has found the change. */
+    /** A change of a whole class only counts if no more precise one has been found. */
     private static List<CodeChange> withoutRedundant(List<CodeChange> changes) {
         Set<MethodKey> covered = new HashSet<>();
         for (CodeChange change : changes) {
@@ -210,7 +201,7 @@ public final class CodeDiff {
                 .flatMap(lines -> lines));
         Kind kind = switch (now.key().name()) {
             case MethodCode.LIBRARY -> Kind.LIBRARY;
-            case MethodCode.DECLARATION, MethodCode.MEMBERS, MethodCode.FILE -> Kind.DECLARATION;
+            case MethodCode.DECLARATION, MethodCode.MEMBERS -> Kind.DECLARATION;
             default -> Kind.CHANGED;
         };
         return new CodeChange(
@@ -219,10 +210,7 @@ public final class CodeDiff {
                 now.sourceFile(),
                 line,
                 now.ofTests(),
-                !newCalls.isEmpty(),
-                redirect(before, now, newCalls),
-                // a library also does more whenever its callers ask for more, so its cost is no evidence against it
-                before.cost().filter(any -> kind != Kind.LIBRARY));
+                !newCalls.isEmpty());
     }
 
     /** The lines from the first place where a method differs; none unless it has lost lines. */
@@ -230,15 +218,6 @@ public final class CodeDiff {
         List<String> old = before.lineTokens();
         int first = Arrays.mismatch(old.toArray(), now.lineTokens().toArray());
         return old.size() > now.lines().size() ? now.lines().stream().skip(first) : Stream.empty();
-    }
-
-    private static Optional<String> redirect(SavedMethod before, MethodCode now, List<String> newCalls) {
-        boolean sameShape = now.lines().size() == before.lineTokens().size()
-                && now.calls().size() == before.callTokens().size()
-                && newLines(before, now).size() == newCalls.size();
-        return newCalls.stream()
-                .findFirst()
-                .filter(call -> sameShape && newCalls.stream().allMatch(call::equals));
     }
 
     private static List<SourceLine> newLines(SavedMethod before, MethodCode now) {
@@ -259,15 +238,13 @@ public final class CodeDiff {
                 method.sourceFile(),
                 firstNumber(method.lines().stream().filter(line -> line.number() > 0)),
                 method.ofTests(),
-                !method.calls().isEmpty() && !moved.contains(method),
-                Optional.empty(),
-                Optional.empty());
+                !method.calls().isEmpty() && !moved.contains(method));
     }
 
     private static CodeChange removed(SavedMethod saved, MethodCode sibling) {
         MethodKey key = new MethodKey(sibling.key().className(), saved.name(), "");
         return new CodeChange(
-                Kind.REMOVED, key, sibling.sourceFile(), 0, sibling.ofTests(), false, Optional.empty(), saved.cost());
+                Kind.REMOVED, key, sibling.sourceFile(), 0, sibling.ofTests(), false);
     }
 
     private static int firstNumber(Stream<SourceLine> lines) {

@@ -219,9 +219,7 @@ public final class Edits {
                     change.sourceFile(),
                     changed.isEmpty() ? change.line() : changed.first(),
                     false,
-                    false,
-                    Optional.empty(),
-                    Optional.empty());
+                    false);
             boolean onlyInserts = inClass.stream()
                     .filter(each -> ownerOf.apply(each.key()).equals(owner))
                     .allMatch(each -> onlyInserts(type, each, changed));

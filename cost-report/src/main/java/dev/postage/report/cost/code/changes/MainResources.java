@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -16,21 +15,15 @@ import java.util.stream.Stream;
  * The main resources on the class path of a suite.
  *
  * @param digests by name, those of the copies that were read; several modules may have one
- * @param legacy the same as an older baseline would have them; never saved
  * @param listed false if the counts or the baseline say nothing about resources, so that none counts as changed
  */
 public record MainResources(
-        SortedMap<String, SortedSet<String>> digests, Map<String, SortedSet<String>> legacy, boolean listed) {
+        SortedMap<String, SortedSet<String>> digests,  boolean listed) {
     public static final MainResources UNKNOWN = new MainResources(Collections.emptySortedMap(), false);
 
     /** Settings and queries decide how much work is done more often than texts and templates do. */
     private static final Pattern LIKELY_CAUSE =
             Pattern.compile("(?i)application|config|persistence|hibernate|mapper|logback|log4j|logging|\\.sql$");
-
-    /** The resources of a baseline. */
-    public MainResources(SortedMap<String, SortedSet<String>> digests, boolean listed) {
-        this(digests, Map.of(), listed);
-    }
 
     /**
      * The resources that were edited, added or deleted and that a JVM read, the likeliest cause of growth first.
@@ -48,9 +41,7 @@ public record MainResources(
                         "",
                         0,
                         false,
-                        false,
-                        Optional.empty(),
-                        Optional.empty()))
+                        false))
                 .toList();
     }
 
@@ -59,10 +50,7 @@ public record MainResources(
         if (isUnread(name) || before.isUnread(name)) {
             return false;
         }
-        return Stream.of(read(name), legacy.getOrDefault(name, read(name)))
-                .noneMatch(now -> whole
-                        ? before.read(name).equals(now)
-                        : before.read(name).containsAll(now));
+        return whole ? !before.read(name).equals(read(name)) : !before.read(name).containsAll(read(name));
     }
 
     /** What a new save records. Unread resources keep their digests, because reading may depend on chance. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param inventory the rest of the main code
  */
 public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory inventory) {
-    /** What a baseline of an earlier release has. */
+    /** That of a baseline which does not know its code. */
     public static final SavedCode NONE = new SavedCode(Collections.emptySortedMap(), Inventory.NONE);
 
     /** The digests of a whole suite, with what each method cost in its tests. */
@@ -39,7 +39,7 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
                 .forEach((name, methods) -> classes.put(
                         name,
                         methods.stream()
-                                .filter(method -> !method.isCoarse())
+                                
                                 .map(method -> SavedMethod.of(
                                         method,
                                         overload(method.key(), methods),

@@ -29,7 +29,7 @@ final class CanonicalClass extends ClassVisitor {
             Pattern.compile("(lambda|access|ajc)\\$.*|.*(\\$lambda[$-]|_aroundBody).*");
 
     private final ClassWriter header;
-    private final boolean withCode;
+    
     private final List<Member> members = new ArrayList<>();
 
     /** The members while the class is being read. Their writers take kilobytes each, so they are not kept. */
@@ -49,25 +49,16 @@ final class CanonicalClass extends ClassVisitor {
         }
     }
 
-    private CanonicalClass(ClassWriter header, boolean withCode) {
-        super(Opcodes.ASM9, header);
+    private CanonicalClass(ClassWriter header) {
+ super(Opcodes.ASM9, header);
         this.header = header;
-        this.withCode = withCode;
+        
     }
 
     /** The whole class, which must be readable. */
     static CanonicalClass whole(byte[] classFile) {
-        return read(classFile, true);
-    }
-
-    /** The class without code, and without private or synthetic methods and static fields unless they are annotated. */
-    static CanonicalClass declarations(byte[] classFile) {
-        return read(classFile, false);
-    }
-
-    private static CanonicalClass read(byte[] classFile, boolean withCode) {
         String nested = CompiledClass.topLevel(new ClassReader(classFile).getClassName()) + "$";
-        CanonicalClass canonical = new CanonicalClass(new ClassWriter(0), withCode);
+        CanonicalClass canonical = new CanonicalClass(new ClassWriter(0));
         new ClassReader(classFile) {
             @Override
             public String readUTF8(int offset, char[] buffer) {
@@ -79,7 +70,7 @@ final class CanonicalClass extends ClassVisitor {
                                 || SYNTHETIC_METHOD.matcher(text).matches());
                 return numbered ? SourceNames.stable(text) : text;
             }
-        }.accept(canonical, withCode ? ClassReader.SKIP_FRAMES : ClassReader.SKIP_CODE);
+        }.accept(canonical, ClassReader.SKIP_FRAMES);
         canonical.copies.forEach(copy -> canonical.members.add(copy.get()));
         canonical.copies.clear();
         return canonical;
@@ -94,9 +85,7 @@ final class CanonicalClass extends ClassVisitor {
         Digest digest = new Digest().text(content(header));
         // the sort is stable, so swapping two lambdas of one method is a change
         for (Member member : sortedMembers()) {
-            if (withCode || member.isExposed()) {
-                digest.text(member.content());
-            }
+            digest.text(member.content());
         }
         return digest;
     }

@@ -32,10 +32,10 @@ public record MethodCode(
     /** The name of the pseudo-method for a class's supertypes, fields and annotations. */
     public static final String DECLARATION = "<class>";
 
-    /** The name of the pseudo-method for all that a class declares, including the signatures and annotations of its members. */
+    /** Names a change in what a class declares, such as an annotation of a member, and the pseudo-method of a package. */
     public static final String MEMBERS = "<members>";
 
-    /** The name of the pseudo-method for everything but debug information in a top-level class and its nested classes. */
+    /** Names any other change in a top-level class and its nested classes that no single method has. */
     public static final String FILE = "<file>";
 
     /** The name of the pseudo-method for a whole jar. Its class is the jar's name without a version, its descriptor the file name. */
@@ -51,7 +51,7 @@ public record MethodCode(
     public record SourceLine(int number, String token, Set<String> calls) {}
 
     /**
-     * Covers the same edits as {@link #MEMBERS} and {@link #FILE}, but for one member, so that two branches can edit the same class.
+     * Covers every edit of one member. Each has its own, so that two branches can edit the same class.
      *
      * @param digest of everything but debug information
      * @param exposed whether other classes or frameworks can see the member
@@ -80,12 +80,6 @@ public record MethodCode(
                 classesUsed,
                 expectsException,
                 Optional.of(whole));
-    }
-
-    /** Whether it is a digest of a whole class, which only the baselines of earlier releases have. */
-    public boolean isCoarse() {
-        return key.name().equals(FILE)
-                || (key.name().equals(MEMBERS) && !key.className().endsWith(ProjectDigester.PACKAGE_INFO));
     }
 
     /** The tokens of its lines, in their order. */

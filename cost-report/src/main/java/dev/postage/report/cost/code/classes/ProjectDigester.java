@@ -1,7 +1,6 @@
 package dev.postage.report.cost.code.classes;
 
 import dev.postage.report.runs.MethodKey;
-import dev.postage.report.runs.SourceNames;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,9 +31,7 @@ public final class ProjectDigester {
     private final Map<String, List<Part>> nests = new TreeMap<>();
 
     private record Part(
-            String className,
-            String sourceFile,
-            String position,
+            String className, String position,
             String digest,
             CanonicalClass whole,
             List<MethodCode> methods) {
@@ -87,10 +84,9 @@ public final class ProjectDigester {
         CanonicalClass whole = CanonicalClass.whole(classFile);
         nests.computeIfAbsent(CompiledClass.topLevel(className), name -> new ArrayList<>())
                 .add(new Part(
-                        className, sourceFile, whole.position(), whole.digest().hex(), whole, found));
-        if (SourceNames.stable(className).equals(className)) {
-            Digest declarations = CanonicalClass.declarations(classFile).digest();
-            methods.add(pseudoMethod(className, MethodCode.MEMBERS, sourceFile, declarations));
+                        className, whole.position(), whole.digest().hex(), whole, found));
+        if (className.endsWith(PACKAGE_INFO)) {
+            methods.add(ofPackage(className, sourceFile, whole.digest()));
         }
     }
 
@@ -105,16 +101,13 @@ public final class ProjectDigester {
         nests.values().forEach(parts -> addExact(parts, all));
         all.addAll(methods);
         Set<String> packages = new TreeSet<>();
-        nests.forEach((name, parts) -> {
-            Digest digest = new Digest();
-            parts.stream().sorted(Part.ORDER).forEach(part -> digest.text(part.digest()));
-            all.add(pseudoMethod(name, MethodCode.FILE, parts.get(0).sourceFile(), digest));
+        for (String name : nests.keySet()) {
             packages.add(name.substring(0, name.lastIndexOf('.') + 1) + PACKAGE_INFO);
-        });
+        }
         // a package without annotations has no class file, and gaining or losing one must still be a change
         packages.stream()
                 .filter(name -> !nests.containsKey(name) && !name.equals(PACKAGE_INFO))
-                .forEach(name -> all.add(pseudoMethod(name, MethodCode.MEMBERS, "", new Digest())));
+                .forEach(name -> all.add(ofPackage(name, "", new Digest())));
         return all;
     }
 
@@ -128,7 +121,7 @@ public final class ProjectDigester {
         }
     }
 
-    private static MethodCode pseudoMethod(String className, String name, String sourceFile, Digest digest) {
-        return MethodCode.withoutCode(new MethodKey(className, name, ""), sourceFile, false, digest);
+    private static MethodCode ofPackage(String className, String sourceFile, Digest digest) {
+ return MethodCode.withoutCode(new MethodKey(className, MethodCode.MEMBERS, ""), sourceFile, false, digest);
     }
 }

@@ -1,5 +1,6 @@
 package dev.postage.report.document.section.suite;
 
+import dev.postage.report.verdict.Lack;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Checked;
 import dev.postage.report.document.NotCompared;
@@ -156,7 +157,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
         addList(
                 notes,
                 "test",
-                "Compared without the work handed to other threads, until you save the baseline again: %s.",
+                "Compared without the work handed to other threads: %s.",
                 gaps.handedOver());
         return notes;
     }
@@ -265,6 +266,11 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                     + (upgrade ? "." : ". Save it again."));
         }
         List<String> notes = new ArrayList<>();
+        if (!baseline.lacks().isEmpty()) {
+            notes.add("Baseline " + baseline.name() + " lacks "
+                    + PlainText.enumerated(baseline.lacks().stream().map(SuiteWarnings::words).toList())
+                    + ", which could hide growth. Save it again, with --save-baseline " + baseline.name() + ".");
+        }
         baseline.otherPlatform()
                 .ifPresent(effect -> notes.addAll(PlatformNotes.notes(effect, "Baseline " + baseline.name())));
         addList(
@@ -287,6 +293,19 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                         .distinct()
                         .toList());
         return notes;
+    }
+
+    private static String words(Lack lack) {
+        return switch (lack) {
+            case ONE_TIME_WORK -> "the cost of class loading";
+            case SCAFFOLDING -> "the share of mocks and test code";
+            case OTHER_THREADS -> "work on other threads";
+            case SET_UP -> "set-up methods";
+            case METRICS -> "some metrics";
+            case TEST_DATA -> "some test data";
+            case RESOURCES -> "the list of resources";
+            case OUTSIDE_WORK -> "work outside the tests";
+        };
     }
 
     private List<String> names(Predicate<Test> chosen) {

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class MainResourcesTest {
-    private static final MainResources NOW = new MainResources(digest("0001"), digest("0002"), true);
+    private static final MainResources NOW = new MainResources(digest("0001"), true);
 
     @ParameterizedTest
-    @CsvSource({"0001, 0", "0002, 0", "0003, 1"})
-    void aBaselineMayHaveEitherDigest(String saved, int changes) {
+    @CsvSource({"0001, 0", "0002, 1"})
+    void anotherDigestIsAChange(String saved, int changes) {
         MainResources before = new MainResources(digest(saved), true);
 
         assertThat(NOW.changesSince(before, true)).hasSize(changes);
@@ -25,7 +25,7 @@ final class MainResourcesTest {
     }
 
     @Test
-    void savingReplacesTheLegacyDigest() {
+    void savingReplacesTheDigest() {
         assertThat(new MainResources(digest("0002"), true).updatedBy(NOW, true).digests())
                 .isEqualTo(digest("0001"));
     }

@@ -1,0 +1,21 @@
+package dev.postage.report.verdict;
+
+/** Something that a run of a suite has counted, but that its saved baseline does not know. */
+public enum Lack {
+    /** An entry's total includes work such as class loading, of an unknown amount. */
+    ONE_TIME_WORK,
+    /** An entry's total includes the test's own code and its mocks. */
+    SCAFFOLDING,
+    /** An entry leaves out the work that its row hands over. */
+    OTHER_THREADS,
+    /** A set-up method or container has no entry, although its tests have. */
+    SET_UP,
+    /** An entry has no figure for a metric with a default limit. */
+    METRICS,
+    /** The digest of a test's data may cover only a part of it. */
+    TEST_DATA,
+    /** It cannot tell whether a resource has changed. */
+    RESOURCES,
+    /** It has no totals for startup and background threads. */
+    OUTSIDE_WORK
+}
