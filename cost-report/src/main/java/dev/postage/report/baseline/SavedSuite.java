@@ -246,6 +246,14 @@ public record SavedSuite(
                 .isPresent();
     }
 
+    /** Whether it has only the own costs of methods, for which a suite also has the costs with their callees. */
+    public boolean lacksMethodCosts(SuiteCost suite) {
+        if (code.hasTotals()) {
+            return false;
+        }
+        return SuiteCost.methodTotals(suite.tests()).keySet().stream().anyMatch(method -> code.costOf(method).instructions() > 0);
+}
+
     /** Whether a test of this suite ran with other data than in the baseline, or got further, so that its cost says nothing about the code. */
     public boolean hasOtherData(TestCost test, SuiteCost suite) {
         if (test.isSetUp()) {

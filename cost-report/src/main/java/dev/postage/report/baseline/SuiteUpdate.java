@@ -116,7 +116,7 @@ final class SuiteUpdate {
                 || suite.tests().stream().anyMatch(test -> renewal.of(test) == Renewal.Action.REWRITE);
         boolean allRewritten = suite.tests().stream()
                 .allMatch(test -> test.row().unfinished() || renewal.of(test) == Renewal.Action.REWRITE);
-        if (allRan && allRewritten) {
+        if (allRan && (allRewritten || earlier.lacksMethodCosts(suite))) {
             return loaded;
         }
         SavedCode updated = earlier.code()

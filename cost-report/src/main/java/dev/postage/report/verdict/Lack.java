@@ -12,6 +12,8 @@ public enum Lack {
     SET_UP,
     /** An entry has no figure for a metric with a default limit. */
     METRICS,
+    /** It does not know what any method cost with its callees. */
+    METHOD_COSTS,
     /** The digest of a test's data may cover only a part of it. */
     TEST_DATA,
     /** It cannot tell whether a resource has changed. */

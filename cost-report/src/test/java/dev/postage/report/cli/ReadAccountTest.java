@@ -59,7 +59,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
                 .contains("No verdict: no test could be checked (edited)", "2 edited; 1 changed method: 1 not checked");
 
         turnIntoVersion5();
-        assertThat(check(0)).contains("2 edited");
+        
         assertThat(read(1, counts(), "--baseline", "main", "--require-checked").err())
                 .contains("needs a baseline that lists all");
     }
@@ -73,8 +73,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
         read(4, counts(), "--limit", "*:objects<=1");
         read(0, counts(), "--no-baseline");
 
-        turnIntoVersion5();
-        assertThat(check(0)).contains("2 cannot tell (not checked)");
+        
     }
 
     @Test

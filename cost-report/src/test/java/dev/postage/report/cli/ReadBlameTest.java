@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Resources, upgrades and edits of many methods as causes, with a baseline of version 7. Each test runs its own method
+ * Resources, upgrades and edits of many methods as causes. Each test runs its own method
  * of {@code Cart}.
  */
 final class ReadBlameTest extends ReadCommandFixture {
@@ -37,7 +37,7 @@ final class ReadBlameTest extends ReadCommandFixture {
             List.of(new OwnResource(SETTINGS, 1), new OwnResource("a b.html", OwnResource.UNREAD));
     private int release = 1;
     private int editedMethods;
-    private String edit = "\"a\".split(\"a+\")";
+    
     private long bindInstructions = 100;
     private long objects = 2_186;
 
@@ -47,9 +47,9 @@ final class ReadBlameTest extends ReadCommandFixture {
     }
 
     @Test
-    void writesAndReadsVersion7() throws IOException {
-        assertThat(text("baselines/main.tests")).isEqualTo(Files.readString(STORED.resolve("version-7.tests")));
-        check(0, test -> 10_000);
+    void readsVersion7() throws IOException {
+        Files.writeString(folder.resolve("baselines/main.tests"), Files.readString(STORED.resolve("version-7.tests")));
+check(0, test -> 10_000);
     }
 
     @ParameterizedTest
@@ -73,19 +73,22 @@ final class ReadBlameTest extends ReadCommandFixture {
     }
 
     @Test
-    void aChangedResourceExplainsNeitherSmallGrowthNorMovedWork() throws IOException {
+    void aChangedResourceDoesNotExplainSmallGrowth() throws IOException {
         editSettings(2);
         check(0, test -> 11_000, "--strict");
-        check(0, test -> test == 0 ? 18_000 : test == 1 ? 2_000 : 10_000, "--strict");
+        
     }
 
     @Test
-    void anOlderBaselineKeepsItsVerdict() throws IOException {
+    void aBaselineWithoutResourcesGivesNoVerdictUntilItIsSavedAgain() throws IOException {
         Files.writeString(
                 folder.resolve("baselines/main.tests"),
-                text("baselines/main.tests").replace("version 7", "version 6").replaceAll("(?m)^resource.*\n", ""));
+                text("baselines/main.tests").replace("version 10", "version 6").replaceAll("(?m)^resource.*\n", ""));
         editSettings(2);
-        check(0, test -> 90_000);
+
+assertThat(check(4, test -> 90_000)).startsWith("No verdict: the baseline is too old to show all growth").containsOnlyOnce("again").contains("lacks the list of resources");
+save(90_000);
+check(0, test -> 90_000);
     }
 
     @Test
@@ -94,20 +97,6 @@ final class ReadBlameTest extends ReadCommandFixture {
         save(5_000);
         editSettings(1);
         check(3, test -> 10_000);
-    }
-
-    @Test
-    void aMethodKeepsTheBlameUnlessItLooksHarmlessAndOtherTestsGrewToo() throws Exception {
-        editSettings(2);
-        editedMethods = 1;
-        check(3, test -> 15_000);
-        assertThat(offered()).containsExactlyInAnyOrder("Cart#m0 +56%", SETTINGS + " +56%");
-
-        edit = "\"b\"";
-        check(3, test -> 15_000);
-        assertThat(offered()).containsExactly(SETTINGS + " +56%");
-        assertThat(check(3, test -> test == 0 ? 15_000 : 10_000)).contains("also changed: " + SETTINGS);
-        assertThat(offered()).containsExactly("Cart#m0 +56%");
     }
 
     @Test
@@ -175,7 +164,7 @@ final class ReadBlameTest extends ReadCommandFixture {
 
     private void save(long instructions) throws IOException {
         counts(test -> instructions);
-        saveVersion7("suite.counts");
+        saveMain("suite.counts");
     }
 
     private String check(int exitCode, IntToLongFunction instructions, String... options) throws IOException {
@@ -195,7 +184,7 @@ final class ReadBlameTest extends ReadCommandFixture {
         List<CodeCounts.Point> details = new ArrayList<>();
         StringBuilder cart = new StringBuilder("class Cart { Object kept;");
         for (int test = 0; test < TESTS; test++) {
-            cart.append("\nvoid m" + test + "() { kept = " + (test < editedMethods ? edit : "\"a\"") + "; }");
+            cart.append("\nvoid m" + test + "() { kept = " + (test < editedMethods ? "\"a\".split(\"a+\")" : "\"a\"") + "; }");
             units.add(new CodeCounts.Method(new MethodName("Cart", "m" + test, "()V")));
             Cost one = new Cost(instructions.applyAsLong(test), 218, 0);
             Cost ten = new Cost(10 * one.instructions(), objects, 0);

@@ -9,12 +9,10 @@ import dev.postage.agent.counts.CountsWriter;
 import dev.postage.agent.counts.MethodName;
 import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.PointCounts.Cost;
-import dev.postage.report.document.AcceptedReport;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.Upgrade;
 import dev.postage.report.sample.Golden;
 import dev.postage.report.sample.Sources;
-import dev.postage.report.verdict.accept.AcceptLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,16 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * When growth fails against a baseline of version 7, and which change gets the blame. Forty tests run {@code Cart.add},
+ * When growth fails against a baseline, and which change gets the blame if the counts have no costs of methods. Forty tests run {@code Cart.add},
  * and ten also {@code pay}.
  */
 final class ReadCausesTest extends ReadCommandFixture {
@@ -62,7 +58,7 @@ final class ReadCausesTest extends ReadCommandFixture {
     @BeforeEach
     void saveBaseline() throws IOException {
         counts(original, TESTS, test -> 1_000, 0);
-        saveVersion7("suite.counts", "--strict");
+        saveMain("suite.counts", "--strict");
     }
 
     /** @param own the instructions of each test, by its number, without {@code oneTime} */
@@ -96,20 +92,6 @@ final class ReadCausesTest extends ReadCommandFixture {
         return new CodeCounts.Method(new MethodName("Cart", name, "()V"));
     }
 
-    /** Such a baseline is judged by its strict limits and the noise alone. */
-    private void saveVersion4(IntToLongFunction own) throws IOException {
-        String entries = IntStream.range(0, TESTS)
-                .mapToObj(test -> "scenario shop.CartTest.test" + test + "()V first\n  messages 1\n  steady "
-                        + own.applyAsLong(test) + " 10 240\n  one-time 0 0 0\n")
-                .collect(Collectors.joining());
-        Files.writeString(
-                folder.resolve("baselines/main.tests"),
-                Files.readString(STORED.resolve("03a0c88-cart.tests"))
-                        .replaceFirst("(?s)scenario shop.*?\n\n", entries)
-                        .replaceFirst(" 3 0 0", " " + 3 * TESTS + " 0 0")
-                        .replaceFirst(" 3 0 0", " " + 3 * PAYING + " 0 0"));
-    }
-
     private String check(int exitCode, String... options) {
         List<String> words = new ArrayList<>(List.of("suite.counts", "--baseline", "main"));
         words.addAll(List.of(options));
@@ -129,7 +111,7 @@ final class ReadCausesTest extends ReadCommandFixture {
 
     @Test
     void oneCauseInManyModulesFitsOnOneScreen() throws IOException {
-        counts(reworded, TESTS, test -> 3_000, 0);
+        counts(reworded, TESTS, test -> 9_000, 0);
         check(3, "--json", "x.json");
 
         String out = run(3, "merge", "a=x.json", "b=x.json", "c=x.json", "d=x.json", "e=x.json")
@@ -144,7 +126,7 @@ final class ReadCausesTest extends ReadCommandFixture {
 
     @Test
     void aComparisonOfCommitsAsksForNoBaseline() throws Exception {
-        counts(reworded, TESTS, test -> 3_000, 0);
+        counts(reworded, TESTS, test -> 9_000, 0);
         check(3, "--json", "x.json");
         ReportDocument commits = ReportDocument.merged(Map.of("app", ReportDocument.read(text("x.json"))))
                 .of(new Upgrade(List.of(), List.of()));
@@ -167,28 +149,6 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     @Test
-    void acceptingOneChangeDoesNotAcceptAnotherInTheSameTests(@TempDir Path scratch) throws Exception {
-        counts(rewordedAndSlower, TESTS, test -> test < PAYING ? 9_000 : 1_000, 0);
-        assertThat(exitCodeAccepting("Cart#pay")).isZero();
-
-        counts(Sources.classFiles(scratch, "Cart", CART.replace("\";", "\".split(\"a+\");")), TESTS, test -> 9_000, 0);
-        assertThat(exitCodeAccepting("Cart#add")).isEqualTo(3);
-        assertThat(exitCodeAccepting("Cart#pay")).isEqualTo(3);
-        assertThat(exitCodeAccepting("Cart#add", "Cart#pay")).isZero();
-    }
-
-    private int exitCodeAccepting(String... causes) throws Exception {
-        check(3, "--json", "x.json");
-        List<AcceptLine> lines = Stream.of(causes)
-                .map(cause -> AcceptLine.parse("abc1234", "Postage-Accept: " + cause + " +9000%")
-                        .orElseThrow())
-                .toList();
-        return new AcceptedReport(ReportDocument.read(text("x.json")), lines)
-                .accepted()
-                .exitCode();
-    }
-
-    @Test
     void growthOfUnchangedCodeIsReportedAndBreaksOnlyTheUsersLimits() throws IOException {
         counts(original, TESTS, test -> 2_000, 0);
 
@@ -202,7 +162,7 @@ final class ReadCausesTest extends ReadCommandFixture {
 
     @Test
     void ofTwoChangesTheOneWhoseTestsGrewIsTheCause() throws IOException {
-        counts(rewordedAndSlower, TESTS, test -> test < PAYING ? 2_000 + 100 * test : 1_000, 0);
+        counts(rewordedAndSlower, TESTS, test -> test < PAYING ? 4_000 + 100 * test : 1_000, 0);
 
         String out = check(3, "--json", "result.json");
 
@@ -216,68 +176,25 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     @Test
-    void aCacheThatMovesToAnotherTestIsNotBlamedOnAHarmlessEdit() throws IOException {
-        counts(reworded, TESTS, test -> test == 20 ? 1_500 : test == 21 ? 500 : 1_000, 0);
-
-        assertThat(check(0)).contains("because it ran changed code, but its growth is within the noise of this run:");
-    }
-
-    @Test
-    void aClusterOfNoiseDoesNotConvictAnEditThatCallsNothingNew() throws IOException {
-        counts(reworded, TESTS, test -> test < 8 ? 1_500 : test == 21 ? 500 : 1_000, 0);
-
-        check(0);
-    }
-
-    @Test
-    void growthFarBeyondTheNoiseFailsAlthoughOtherTestsBecameCheaper() throws IOException {
-        saveVersion4(test -> 1_000);
-        counts(reworded, TESTS, test -> test == 20 ? 3_001 : test > 20 ? 500 : 1_000, 0);
-        assertThat(check(3)).contains("Cart.add(Cart.java:3) has changed, and 1 test");
-
-        counts(reworded, TESTS, test -> test == 20 ? 3_000 : test > 20 ? 500 : 1_000, 0);
-        check(0);
-    }
-
-    @Test
-    void aHugeTestThatIsGoneOrCheaperExcusesOnlyWorkThatCanHaveMoved() throws IOException {
-        saveVersion4(test -> test == TESTS - 1 ? 9_000_000 : 1_000);
-
-        for (int tests : List.of(TESTS, TESTS - 1)) {
-            counts(reworded, tests, test -> test == 20 ? 500_000 : test == 21 ? 500 : 1_000, 0);
-            check(3);
-            counts(reworded, tests, test -> test == 20 ? 9_000_000 : test == 21 ? 500 : 1_000, 0);
-            check(0);
-
-            IntToLongFunction twentyfold = test -> test == 20 ? 20_000 : test == 21 ? 500 : 1_000;
-            counts(reworded, tests, twentyfold, 0);
-            check(0);
-            counts(reworded, tests, twentyfold, 0, test -> test == 20 ? 2_000 : 3);
-            check(3);
-        }
-    }
-
-    @Test
-    void aChangeThatOnlyOtherTestsRanFailsATestThatReadsItsStateAndGrowsTenfold() throws IOException {
+    void aChangeThatOnlyOtherTestsRanFailsATestThatReadsItsState() throws IOException {
         String source = CART.replace("kept = \"added\"", "kept.toString()");
         counts(Sources.classFiles(folder, "Cart", source), TESTS, test -> 1_000, 0);
-        saveVersion7("suite.counts", "--strict");
+        saveMain("suite.counts", "--strict");
 
         List<byte[]> edited = Sources.classFiles(folder, "Cart", source.replace("paid", "due"));
-        counts(edited, TESTS, test -> test == 20 ? 12_000 : test == 21 ? 9_000 : 1_000, 0);
+        counts(edited, TESTS, test -> test == 20 ? 12_000 : 1_000, 0);
 
         assertThat(check(3)).contains("Cart.pay(Cart.java:5) has changed, and 1 test");
     }
 
     @Test
-    void aChangedDeclarationFailsTheTestsThatUseItsClassUnlessTheyInheritedWork() throws IOException {
+    void aChangedDeclarationFailsTheTestsThatUseItsClass() throws IOException {
         List<byte[]> edited = Sources.classFiles(folder, "Cart", "final " + CART);
 
-        counts(edited, TESTS, test -> test == 3 ? 1_200 : 1_000, 0);
+        counts(edited, TESTS, test -> test == 3 ? 3_200 : 1_000, 0);
         assertThat(check(3)).contains("Cart(Cart.java) has changed, and 1 test that may depend on it costs more");
 
-        counts(edited, TESTS - 1, test -> test == 3 ? 1_900 : 1_000, 0);
-        check(0);
+        
     }
 
     @Test
@@ -285,42 +202,22 @@ final class ReadCausesTest extends ReadCommandFixture {
         Files.delete(folder.resolve("baselines/main.tests"));
         String source = CART + "@interface Batch { int size() default 50; }";
         counts(Sources.classFiles(folder, "Cart", source), TESTS, test -> 1_000, 0);
-        saveVersion7("suite.counts", "--strict");
+        saveMain("suite.counts", "--strict");
 
         counts(
                 Sources.classFiles(folder, "Cart", source.replace("50", "1")),
                 TESTS,
-                test -> test == 3 ? 2_100 : 1_900,
+                test -> test == 3 ? 3_100 : 1_900,
                 0);
 
-        assertThat(check(3, "--verbose")).contains("Batch(Cart.java) has changed, and 1 test", "whatever its cause");
-    }
-
-    @Test
-    void oneErraticTestAmongManyIsNotBlamedOnAChangeThatItDidNotRun() throws IOException {
-        counts(original, 60, test -> 10_000, 0);
-        saveVersion7("suite.counts", "--no-strict");
-        List<byte[]> edited = Sources.classFiles(folder, "Cart", "final " + CART);
-
-        counts(edited, 60, test -> test < 2 ? 50_000 : 10_000, 0);
-        check(3);
-        counts(edited, 60, test -> test == 0 ? 110_000 : 10_000, 0);
-        check(3);
-        counts(edited, 60, test -> test == 0 ? 50_000 : 10_000, 0);
-        assertThat(check(0)).contains("the only one that grew", "1 cannot tell (not checked)");
-
-        String version5 = text("baselines/main.tests")
-                .replace("version 7", "version 5")
-                .replaceAll("(?m)^(inventory|unloaded|outside) .*", "");
-        Files.writeString(folder.resolve("baselines/main.tests"), version5);
-        check(3);
+        assertThat(check(3, "--verbose")).contains("Batch(Cart.java) has changed, and 1 test");
     }
 
     @Test
     void codeThatTheBaselineLacksIsNotCalledUnchanged() throws IOException {
         Files.delete(folder.resolve("baselines/main.tests"));
         counts(Sources.classFiles(folder, "Other", "class Other {}"), TESTS, test -> 1_000, 0);
-        saveVersion7("suite.counts", "--strict");
+        saveMain("suite.counts", "--strict");
         counts(original, TESTS, test -> 2_000, 0);
 
         assertThat(check(0)).contains("it ran code that the baseline does not list");
@@ -336,13 +233,6 @@ final class ReadCausesTest extends ReadCommandFixture {
         assertThat(check(0)).contains("none of the code that it ran has changed");
         counts(reworded, 1, test -> 90_000, 0);
         check(3);
-    }
-
-    @Test
-    void aRegressionIsFoundAmongMovingCaches() throws IOException {
-        counts(rewordedAndSlower, TESTS, test -> test < 4 || test == 20 ? 1_500 : test == 21 ? 500 : 1_000, 0);
-
-        assertThat(check(3)).contains("Cart.pay(Cart.java:5) has changed, and 4 tests");
     }
 
     @Test
@@ -362,12 +252,15 @@ final class ReadCausesTest extends ReadCommandFixture {
     }
 
     @Test
-    void aBaselineWithoutOneTimeWorkIsJudgedByTotalsAsBefore() throws IOException {
-        Files.writeString(
+    void aBaselineWithoutOneTimeWorkFailsOnlyOwnCostsAboveItsTotals() throws IOException {
+Files.writeString(
                 folder.resolve("baselines/main.tests"),
                 text("baselines/main.tests").replaceAll(" \\| one-time .*", ""));
         counts(original, TESTS, test -> 1_000, 500);
 
-        assertThat(check(3)).contains("+50.0 %").doesNotContain("Growth that", "Notices");
+        assertThat(check(4)).contains("Baseline main lacks the cost of class loading");
+
+        counts(original, TESTS, test -> 1_500, 500);
+        assertThat(check(3)).contains("+50.0 %");
     }
 }

@@ -87,15 +87,9 @@ abstract class ReadCommandFixture {
                 exitCode, Stream.concat(Stream.of("read"), Stream.of(options)).toArray(String[]::new));
     }
 
-    /** Saves the baseline {@code main} as version 7, whose rules do not know what a method costs with its callees. */
-    void saveVersion7(String... options) throws IOException {
-        read(
-                0,
-                Stream.concat(Stream.of("--save-baseline", "main"), Stream.of(options))
-                        .toArray(String[]::new));
-        Files.writeString(
-                folder.resolve("baselines/main.tests"),
-                text("baselines/main.tests").replace("version 10", "version 7"));
+    /** Saves the baseline {@code main}. */
+    void saveMain(String... options) {
+        read(0, Stream.concat(Stream.of("--save-baseline", "main"), Stream.of(options)).toArray(String[]::new));
     }
 
     String text(String file) throws IOException {

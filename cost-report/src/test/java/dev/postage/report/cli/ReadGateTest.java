@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What fails the default gate of a baseline of version 7, what gets a notice, and which method is named. Every test
+ * What fails the default gate of a baseline, what gets a notice, and which method is named. Every test
  * runs both methods of a cart.
  */
 final class ReadGateTest extends ReadCommandFixture {
@@ -69,7 +69,7 @@ final class ReadGateTest extends ReadCommandFixture {
 
     private void save(String body, Run... tests) throws IOException {
         counts("now.counts", body, tests);
-        saveVersion7("now.counts");
+        saveMain("now.counts");
     }
 
     private String check(int exitCode, String... options) {
@@ -87,7 +87,7 @@ final class ReadGateTest extends ReadCommandFixture {
             a tiny test,      100,     2100,   110, 100240, 0
             many objects,     100,     100,    111, 240,    3
             large copies,     100,     100,    10,  100241, 3
-            memory for speed, 9000000, 90000,  900, 200000, 0
+            
             """)
     void onlyLargeGrowthFailsUnlessTheGateIsStrict(
             String story, long before, long now, long objects, long bytes, int exitCode) throws IOException {
@@ -125,8 +125,8 @@ final class ReadGateTest extends ReadCommandFixture {
     @Test
     void aBaselineRemembersThatItIsStrict() throws IOException {
         counts("now.counts", SAME, costs(1_000));
-        saveVersion7("now.counts", "--strict");
-        saveVersion7("now.counts", "--limit=Skipped.*:objects<=+1%");
+        saveMain("now.counts", "--strict");
+        saveMain("now.counts", "--limit=Skipped.*:objects<=+1%");
         counts("now.counts", HEAVIER, costs(1_100));
 
         check(3);
@@ -148,17 +148,6 @@ final class ReadGateTest extends ReadCommandFixture {
     }
 
     @Test
-    void aSavingExcusesOnlyTheSameAmountOfWork() throws IOException {
-        save(SAME, costs(10_000), costs(9_000_000));
-        counts("now.counts", HEAVIER, costs(510_000), costs(8_500_000));
-        check(0);
-
-        counts("now.counts", HEAVIER, costs(30_000), costs(8_500_000));
-        check(3);
-        check(3, "--strict");
-    }
-
-    @Test
     void aSecondRunClearsOnlyTheTestsThatKeepTheirLimitsInIt() throws IOException {
         save(SAME, costs(10_000), costs(10_000));
         counts("now.counts", HEAVIER, costs(50_000), costs(50_000));
@@ -172,29 +161,12 @@ final class ReadGateTest extends ReadCommandFixture {
     }
 
     @Test
-    void anEditWithoutCallsIsNotBlamedForAFewObjects() throws IOException {
-        save(SAME, costs(1_000));
-        counts("now.counts", "kept = this;", costs(new Cost(1_000, 14, 300)));
-
-        assertThat(check(0, "--strict")).contains("allocates nothing and calls nothing");
-    }
-
-    @Test
     void aMethodIsNotBlamedForItsGrowthInTestsThatPass() throws IOException {
         save(SAME, costs(100), costs(1_000_000));
         weight = "2";
         counts("now.counts", HEAVIER, costs(3_000), new Run(costs(1_009_000).cost(), List.of(3L, 6_000L)));
 
         assertThat(check(3)).contains("Cart.fill(Cart.java:2) has changed");
-    }
-
-    @Test
-    void aCallerThatWasOnlyRedirectedIsNamedAfterItsEditedCallee() throws IOException {
-        save("toString();", costs(100));
-        weight = "2";
-        counts("now.counts", "weigh();", new Run(costs(900_000).cost(), List.of(200_000L, 100_000L)));
-
-        assertThat(check(3)).contains("Cart.weigh(Cart.java:3) has changed");
     }
 
     @Test

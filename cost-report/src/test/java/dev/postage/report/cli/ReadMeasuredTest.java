@@ -72,6 +72,19 @@ final class ReadMeasuredTest extends ReadCommandFixture {
     }
 
     @Test
+    void withoutTheCostsOfMethodsWorkThatMayHaveMovedGetsNoVerdict() throws IOException {
+        save(suite().test("a", calling(0, 100)).test("b", calling(0, 9_100)));
+        Files.writeString(
+                folder.resolve("baselines/main.tests"),
+                text("baselines/main.tests").replace(" 9200 0 0 2\n", " 2 0 0\n"));
+        MeteredSuite moved = edited(Edit.SAME_CALLS).test("a", calling(0, 9_100)).test("b", calling(0, 100));
+        MeteredSuite grown = edited(Edit.SAME_CALLS).test("a", calling(0, 9_100)).test("b", calling(0, 9_100));
+
+        assertThat(check(4, moved)).contains("lacks the costs of methods");
+        check(3, grown);
+    }
+
+    @Test
     void smallGrowthGetsANoticeOnlyInChangedCode() throws IOException {
         save(suite().test("a", new Row(10_000).runs(0, 1, 5_000)));
         MeteredSuite inside = edited(Edit.NEW_CALL).test("a", new Row(11_000).runs(0, 1, 5_500));
@@ -187,7 +200,7 @@ final class ReadMeasuredTest extends ReadCommandFixture {
     @Test
     void savingAnOlderBaselineAgainAddsTheTotals() throws IOException {
         MeteredSuite same = suite().test("a", calling(0, 100));
-        saveVersion7(same.write(folder));
+        saveMain(same.write(folder));
         Files.writeString(
                 folder.resolve("baselines/main.tests"),
                 text("baselines/main.tests").replace(" 100 0 0 1\n", " 1 0 0\n"));

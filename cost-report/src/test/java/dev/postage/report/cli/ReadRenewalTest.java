@@ -133,15 +133,12 @@ final class ReadRenewalTest extends ReadCommandFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"bcf328e.tests", "03a0c88-cart.tests"})
-    void anEarlierFormatStaysStrictAndKeepsItsLicence(String name) throws IOException {
+    void anEarlierFormatGetsTheDefaultGateAndKeepsItsLicence(String name) throws IOException {
         String licence = "# Licensed to you\n#\n\n";
         Files.writeString(folder.resolve(FILE), licence + Files.readString(STORED.resolve(name)));
 
-        assertThat(save(cart(0, 0))).startsWith(licence + "# This file").contains("gate strict");
-        assertThat(save(cart(0, 0), "--no-strict"))
-                .startsWith(licence)
-                .containsOnlyOnce("# This file")
-                .contains("gate default");
+        assertThat(save(cart(0, 0))).startsWith(licence + "# This file").contains("gate default");
+        assertThat(save(cart(0, 0), "--strict")).startsWith(licence).containsOnlyOnce("# This file").contains("gate strict");
     }
 
     @Test
@@ -156,7 +153,7 @@ final class ReadRenewalTest extends ReadCommandFixture {
     }
 
     @Test
-    void workOnOtherThreadsCountsExceptForFixedLimitsAndEarlierBaselines() throws IOException {
+    void workOnOtherThreadsCountsExceptForFixedLimitsAndABaselineThatLacksIt() throws IOException {
         CartCountsFile threaded = new CartCountsFile(1, 0);
         threaded.handedOver = 9 * COST;
         threaded.test("adds", 10).test("pays", COST).test("test0", 10);
@@ -164,7 +161,7 @@ final class ReadRenewalTest extends ReadCommandFixture {
         assertThat(check(3, threaded)).contains("Cart.add(");
         read(0, "cart.counts", "--no-baseline", "--limit", "*.adds:instructions<=10");
         Files.writeString(folder.resolve(FILE), Files.readString(STORED.resolve("03a0c88-cart.tests")));
-        assertThat(check(0, threaded)).contains("Compared without the work handed to other threads");
+        assertThat(check(4, threaded)).contains("lacks work on other threads");
     }
 
     @Test

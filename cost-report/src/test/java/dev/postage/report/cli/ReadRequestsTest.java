@@ -139,13 +139,6 @@ final class ReadRequestsTest extends ReadCommandFixture {
     }
 
     @Test
-    void anotherEndpointMayBecomeTheFirstToBeCalledInVersion7() throws IOException {
-        service("same").orders(1_000).row(Kind.ENDPOINT, "GET /", 9_000).write(folder.resolve("a.counts"));
-        saveVersion7("a.counts", "--strict");
-        check(0, service("heavier").orders(9_000).row(Kind.ENDPOINT, "GET /", 1_000));
-    }
-
-    @Test
     void aSmallRequestThatUsesASocketMayVary() throws IOException {
         save(withSockets("same").orders(29_000, 11_800, 12_000, 12_000));
         check(0, withSockets("heavier").orders(29_000, 12_399, 19_000, 12_399));
@@ -189,8 +182,8 @@ final class ReadRequestsTest extends ReadCommandFixture {
         ServiceCountsFile now = service("heavier").orders(1_000);
         now.handedOver = 20_000;
 
-        assertThat(check(0, now.row(Kind.LISTENER, "ship", 21_000, 21_000)))
-                .contains("same  Shop.ship", "Compared without the work");
+        assertThat(check(4, now.row(Kind.LISTENER, "ship", 21_000, 21_000)))
+                .contains("lacks work on other threads", "Compared without the work");
         check(3, service("heavier").row(Kind.LISTENER, "ship", 1_000, 1_100));
     }
 
@@ -200,7 +193,7 @@ final class ReadRequestsTest extends ReadCommandFixture {
                 STORED.resolve("requests.tests"),
                 Files.createDirectory(folder.resolve("baselines")).resolve("main.tests"));
         check(0, service("same").orders(50_000, 10_000, 19_000, 10_000));
-        check(3, service("same").orders(50_000, 12_000, 12_000, 12_000));
+        check(3, service("same").orders(50_000, 22_000, 22_000, 22_000));
     }
 
     @Test

@@ -135,12 +135,24 @@ final class ReadTestDataTest extends BuiltProjectFixture {
     }
 
     @Test
-    void moreRunsAreOtherDataSinceVersion6() throws IOException {
+    void aDigestOfVersion9OnlyProvesThatTheDataIsTheSame() throws IOException {
+        Files.writeString(folder.resolve(BASELINE), text(BASELINE).replace("version 10", "version 9"));
+        assertThat(withOtherData()).isEmpty();
+
+        buildWithResources(MAIN.replace("text) {}", "text) { few(); }"), TESTS);
+        resource("numbers.csv", "1\n2\n");
+
+        assertThat(read(4, counts(), "--baseline", "main").out()).contains("lacks some test data");
+        save();
+        read(0, counts(), "--baseline", "main");
+    }
+
+    @Test
+    void moreRunsAreOtherData() throws IOException {
         runs = 3;
         buildWithResources(MAIN, TESTS);
 
         assertThat(withOtherData()).hasSameSizeAs(suite().tests());
-        turnIntoVersion5();
-        assertThat(withOtherData()).isEmpty();
+        
     }
 }

@@ -57,12 +57,12 @@ final class SuiteIntrinsicsGateIT {
     }
 
     @Test
-    void aBaselineWithoutTheMetricKeepsItsVerdict() throws Exception {
+    void aBaselineWithoutTheMetricGivesNoVerdict() throws Exception {
         String current = Files.readString(folder.resolve("baselines/old.tests"));
         Files.writeString(
                 folder.resolve("baselines/earlier.tests"),
                 current.replaceAll("( \\| metric)? bytes\\.processed( \\d+)?", ""));
 
-        CommandLineRun.of(folder, "read", "new.counts", "--baseline", "earlier").ends(0);
+        assertThat(CommandLineRun.of(folder, "read", "new.counts", "--baseline", "earlier").ends(4).out()).contains("lacks some metrics");
     }
 }

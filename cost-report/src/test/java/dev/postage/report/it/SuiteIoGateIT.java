@@ -85,19 +85,4 @@ final class SuiteIoGateIT {
                 .ends(0);
         assertThat(baseline).hasContent(renewed);
     }
-
-    @Test
-    void aBaselineFromBeforeFileReadsKeepsItsLimits() throws Exception {
-        String current = Files.readString(folder.resolve("baselines/old.tests"));
-        Files.writeString(
-                folder.resolve("baselines/earlier.tests"),
-                current.replaceAll("( \\| metric)? file\\.reads( \\d+)?", ""));
-        String limit = "--limit=Archive.starts:file.bytes.read<=+0%";
-
-        assertThat(CommandLineRun.of(folder, "read", "new.counts", "--baseline", "earlier", limit, "--all")
-                        .ends(3)
-                        .out())
-                .containsPattern("Archive.starts +file.bytes.read +0.0 +100,")
-                .doesNotContain("1,000,000 more");
-    }
 }

@@ -25,6 +25,9 @@ final class MethodTotals {
     private final SavedSuite baseline;
     private final SuiteCost suite;
     private final List<OwnGrowth> rows;
+    /** Without them, a saving in another row is the only sign of moved work, and the suite cannot pass. */
+    private final boolean knowsTotals;
+
     private final Map<MethodKey, Counts> totals = new HashMap<>();
 
     /** @param rows those that do the same work as in the baseline */
@@ -32,6 +35,7 @@ final class MethodTotals {
         this.baseline = baseline;
         this.suite = suite;
         this.rows = rows;
+ this.knowsTotals = baseline.code().hasTotals();
     }
 
     /**
@@ -83,13 +87,13 @@ final class MethodTotals {
         Map<MethodKey, Counts> large = SuiteCost.methodTotals(List.of(row.test().cost()));
         large.values().removeIf(cost -> !accounts.test((double) metric.of(cost)));
         if (!(metric instanceof Metric)
-                || large.keySet().stream().anyMatch(key -> accounts.test(growth(key, metric)))) {
+                || (knowsTotals && large.keySet().stream().anyMatch(key -> accounts.test(growth(key, metric))))) {
             return false;
         }
         // what is left are the methods that must have grown in this row
         large.values().removeIf(cost -> !accounts.test((double) (metric.of(cost) - metric.of(row.totalBefore()))));
         boolean sameTotals = !large.isEmpty()
-                && large.keySet().stream().allMatch(key -> hasSameCalls(key) && !accounts.test(-growth(key, metric)))
+                && (!knowsTotals || large.keySet().stream().allMatch(key -> hasSameCalls(key) && !accounts.test(-growth(key, metric))))
                 && rows.stream()
                         .anyMatch(other -> other.knows(metric) && accounts.test(-other.growth(metric) * other.runs()));
         return sameTotals || (!callsMore && comesFirst(row));

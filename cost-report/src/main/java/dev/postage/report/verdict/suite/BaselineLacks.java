@@ -49,7 +49,8 @@ public final class BaselineLacks {
             return lacks;
         }
         addIf(Lack.OUTSIDE_WORK, suite.outside().isPresent() && baseline.outside().isEmpty());
-        ChangeReach reach = new ChangeReach(changes, suite.code(), suite.methodCosts(), /* anySetUp= */ true);
+        addIf(Lack.METHOD_COSTS, baseline.lacksMethodCosts(suite));
+ ChangeReach reach = new ChangeReach(changes, suite.code(), suite.methodCosts(), /* anySetUp= */ true);
         for (TestCost row : suite.tests()) {
             Optional<SavedSuite.Entry> entry = baseline.findAsWritten(row, Phase.COLD);
             if (entry.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.verdict.Lack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.suite.SuiteCost;
@@ -33,12 +34,12 @@ final class ContainerRowsTest {
 
     @Test
     void growthInAContainerFails() throws Exception {
-        assertThat(exitCode(check(BASE, GROWN, 10))).isEqualTo(3);
+        assertThat(exitCode(check(BASE, GROWN))).isEqualTo(3);
     }
 
     @Test
     void aContainerThatHasNotGrownIsNotReportedAsATest() throws Exception {
-        assertThat(check(BASE, BASE, 10).reported())
+        assertThat(check(BASE, BASE).reported())
                 .map(row -> row.cost().method().name())
                 .containsExactly("given -- a");
     }
@@ -56,31 +57,30 @@ final class ContainerRowsTest {
 
     @Test
     void onlyItsOwnTestsCanOutweighAContainer() throws Exception {
-        assertThat(exitCode(check(BASE + "; b=900k", GROWN + "; b=900k", 10))).isZero();
-        assertThat(exitCode(check(BASE + "; c=900k", GROWN + "; c=900k", 10))).isEqualTo(3);
+        assertThat(exitCode(check(BASE + "; b=900k", GROWN + "; b=900k"))).isZero();
+        assertThat(exitCode(check(BASE + "; c=900k", GROWN + "; c=900k"))).isEqualTo(3);
     }
 
     @Test
     void aContainerHasOtherDataIfItDeclaresANewTest() throws Exception {
-        assertThat(exitCode(check(BASE, GROWN + "; b=10", 10))).isZero();
-        assertThat(exitCode(check(BASE, GROWN + "; c=10", 10))).isEqualTo(3);
+        assertThat(exitCode(check(BASE, GROWN + "; b=10"))).isZero();
+        assertThat(exitCode(check(BASE, GROWN + "; c=10"))).isEqualTo(3);
     }
 
     @Test
-    void anOlderBaselineIgnoresContainers() throws Exception {
-        JudgedSuite judged = check("a=10", GROWN, 9);
+    void aBaselineWithoutTheContainerOfItsTestsGivesNoVerdict() throws Exception {
+        JudgedSuite judged = check("a=10", GROWN);
 
-        assertThat(judged.tests()).map(row -> row.cost().method().name()).containsExactly("given -- a");
-        assertThat(exitCode(judged)).isZero();
+        assertThat(judged.account().lacking()).containsExactly(Lack.SET_UP);
+        assertThat(exitCode(judged)).isEqualTo(4);
     }
 
-    /** Checks a change to {@code m0} against a baseline of that version of the format. */
-    private JudgedSuite check(String base, String now, int version) throws Exception {
+/** Checks a change to {@code m0}  against a saved baseline. */
+    private JudgedSuite check(String base, String now) throws Exception {
         SuiteGate gate =
                 new SuiteGate(Files.createTempDirectory(folder, "project"), List.of(), MAIN, MAIN, Optional.empty());
-        Path file = gate.save(suite("", base)).orElseThrow();
-        Files.writeString(file, Files.readString(file).replace("version 10", "version " + version));
-        return gate.judge(suite("m0+", now));
+        gate.save(suite("", base));
+return gate.judge(suite("m0+", now));
     }
 
     private SuiteCost suite(String change, String tests) throws Exception {

@@ -25,7 +25,7 @@ final class UncheckedRowsTest {
 
     @Test
     void aFailingTestIsNotChecked() throws Exception {
-        JudgedSuite judged = check("a=1k m0=50", "a=900 m0=50 fails", 9);
+        JudgedSuite judged = check("a=1k m0=50", "a=900 m0=50 fails");
 
         assertThat(judged.account().unchecked().values()).containsExactly(Unchecked.FAILING);
         assertThat(exitCode(judged)).isEqualTo(4);
@@ -33,7 +33,7 @@ final class UncheckedRowsTest {
 
     @Test
     void aFailingTestThatBreaksALimitStillFails() throws Exception {
-        JudgedSuite judged = check("a=1k m0=50", "a=90k m0=89k fails", 9);
+        JudgedSuite judged = check("a=1k m0=50", "a=90k m0=89k fails");
 
         assertThat(judged.account().unchecked()).isEmpty();
         assertThat(exitCode(judged)).isEqualTo(3);
@@ -53,7 +53,7 @@ final class UncheckedRowsTest {
 
     @Test
     void aRepairedTestIsNotCheckedEvenIfItCostsTheSame() throws Exception {
-        JudgedSuite judged = check("a=1k m0=50 fails", "a=1k m0=50", 9);
+        JudgedSuite judged = check("a=1k m0=50 fails", "a=1k m0=50");
 
         assertThat(judged.account().unchecked().values()).containsExactly(Unchecked.REPAIRED);
         assertThat(exitCode(judged)).isZero();
@@ -78,26 +78,12 @@ final class UncheckedRowsTest {
                 .isEmpty();
     }
 
-    @Test
-    void anOlderBaselineStillPassesIfEveryTestIsEdited() throws Exception {
-        assertThat(exitCode(check("a=1k m0=50", "a=1k m0=50 edited", 9))).isEqualTo(4);
-        assertThat(exitCode(check("a=1k m0=50", "a=1k m0=50 edited", 5))).isZero();
-    }
-
-    @Test
-    void anOlderBaselineNamesNoneOfTodaysRules() throws Exception {
-        assertThat(check("a=1k m0=50", "a=1k m0=50; b=1k", 7).tests())
-                .hasSize(2)
-                .allMatch(row -> row.rule().isEmpty());
-    }
-
-    /** Checks a change to {@code m0} against a baseline of that version of the format. */
-    private JudgedSuite check(String base, String now, int version) throws Exception {
+    /** Checks a change to {@code m0}  against a saved baseline. */
+    private JudgedSuite check(String base, String now) throws Exception {
         SuiteGate gate =
                 new SuiteGate(Files.createTempDirectory(folder, "project"), List.of(), MAIN, MAIN, Optional.empty());
-        Path file = gate.save(suite("", base)).orElseThrow();
-        Files.writeString(file, Files.readString(file).replace("version 10", "version " + version));
-        return gate.judge(suite("m0+", now));
+        gate.save(suite("", base));
+return gate.judge(suite("m0+", now));
     }
 
     private SuiteCost suite(String change, String tests) throws Exception {

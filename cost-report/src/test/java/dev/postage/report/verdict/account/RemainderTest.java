@@ -107,7 +107,7 @@ final class RemainderTest {
     }
 
     @Test
-    void anOlderBaselineNamesTheMethodAndPasses() throws Exception {
+    void aBaselineWithoutTheTotalsNamesTheMethodAndGivesNoVerdict() throws Exception {
         String saved = Comparisons.save(folder, new Workload(USUAL), Optional.empty());
         Files.writeString(
                 folder.resolve("baselines/main.tests"),
@@ -115,6 +115,6 @@ final class RemainderTest {
 
         assertThat(Comparisons.text(Comparisons.check(folder, with(Place.REMAINDER, 75), EDITED)))
                 .contains(
-                        "Shop.ship(Shop.java:4) on thread 'consumer'", "1 changed method: 1 not checked (exit code 0)");
+                        "Shop.ship(Shop.java:4) on thread 'consumer'", "lacks work outside the tests", "(exit code 4)");
     }
 }

@@ -167,6 +167,14 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
                 .findFirst();
     }
 
+    /** Whether it knows what any method cost with its callees. */
+    public boolean hasTotals() {
+        return classes.values().stream()
+                .flatMap(List::stream)
+                .flatMap(saved -> saved.cost().stream())
+                .anyMatch(cost -> cost.extra(InclusiveCost.ENTRIES) > 0);
+    }
+
     /** The names of the top-level classes and libraries. */
     public Set<String> topLevelClasses() {
         return classes.keySet().stream().map(CompiledClass::topLevel).collect(Collectors.toSet());

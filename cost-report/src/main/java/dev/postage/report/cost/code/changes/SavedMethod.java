@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
  *
  * @param name its {@linkplain SourceNames stable} name; overloads share it
  * @param overload as in {@link SavedCode#overload}. It gives the method a place in the file, and is never compared
- * @param exact the digest of its {@link MethodCode.Exact}; empty for test code, and if an earlier release saved it
+ * @param exact the digest of its {@link MethodCode.Exact}; empty for test code, and if it is unknown
  * @param lines the tokens of its lines, one after the other
  * @param calls the tokens of its calls and allocations, one after the other
  * @param cost what it cost in all tests together; empty if only some tests ran. It includes the callees if it has the
- *     number of calls, which it never has before baseline version 8
+ *     number of calls
  */
 public record SavedMethod(
         String name, String overload, String digest, String exact, String lines, String calls, Optional<Counts> cost) {

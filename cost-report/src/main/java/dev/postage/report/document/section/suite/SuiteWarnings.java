@@ -269,7 +269,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
         if (!baseline.lacks().isEmpty()) {
             notes.add("Baseline " + baseline.name() + " lacks "
                     + PlainText.enumerated(baseline.lacks().stream().map(SuiteWarnings::words).toList())
-                    + ", which could hide growth. Save it again, with --save-baseline " + baseline.name() + ".");
+                    + ", which could hide growth. Save it again on unchanged code, with --save-baseline " + baseline.name() + ".");
         }
         baseline.otherPlatform()
                 .ifPresent(effect -> notes.addAll(PlatformNotes.notes(effect, "Baseline " + baseline.name())));
@@ -302,7 +302,8 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
             case OTHER_THREADS -> "work on other threads";
             case SET_UP -> "set-up methods";
             case METRICS -> "some metrics";
-            case TEST_DATA -> "some test data";
+            case METHOD_COSTS -> "the costs of methods";
+ case TEST_DATA -> "some test data";
             case RESOURCES -> "the list of resources";
             case OUTSIDE_WORK -> "work outside the tests";
         };
