@@ -47,16 +47,16 @@ final class StoredResultsTest extends ReadCommandFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "8cb5178, suite, suite-same.counts, suite-grown.counts",
-        "8cb5178, snapshot, snapshot-same, snapshot-grown",
-        "66019e04, suite, suite-same.counts, suite-grown.counts",
-        "5d0d83e4, suite, suite-same.counts, suite-grown.counts",
-        "ea548768, suite, suite-same.counts, suite-grown.counts",
-        "14fe90ba, suite, suite-same.counts, suite-grown.counts"
+        "8cb5178, suite, suite-same.counts, suite-grown.counts, 4",
+        "8cb5178, snapshot, snapshot-same, snapshot-grown, 4",
+        "66019e04, suite, suite-same.counts, suite-grown.counts, 0",
+        "5d0d83e4, suite, suite-same.counts, suite-grown.counts, 0",
+        "ea548768, suite, suite-same.counts, suite-grown.counts, 0",
+        "14fe90ba, suite, suite-same.counts, suite-grown.counts, 0"
     })
-    void countsKeepTheirVerdicts(StoredRelease release, String baseline, String same, String grown) throws IOException {
+    void countsFailWhatTheyDidAndPassUnlessTheBaselineIsTooOld(StoredRelease release, String baseline, String same, String grown, int exitCodeIfSame) throws IOException {
         release.copyTo(folder);
-        assertThat(read(0, same, "--baseline", baseline).out()).containsPattern(": [125] pass");
+        assertThat(read(exitCodeIfSame, same, "--baseline", baseline).out()).containsPattern(exitCodeIfSame == 0 ? ": [125] pass" : "lacks work outside the tests");
         assertThat(read(3, grown, "--baseline", baseline, "--json", "now.json").out())
                 .contains("Shop.order(Shop.java:11) has changed");
 
@@ -124,11 +124,11 @@ final class StoredResultsTest extends ReadCommandFixture {
     }
 
     @Test
-    void version7StillWaivesGrowthThatAnotherTestHasSaved() throws IOException {
+    void aSavingInAnotherMethodExcusesNothingInVersion7Either() throws IOException {
         new StoredRelease("5d0d83e4").copyTo(folder);
 
-        assertThat(read(0, "suite-moved.counts", "--baseline", "suite").out())
-                .contains("Shop.isKey(Shop.java:24) has changed", "2 pass, 3 notices");
+        assertThat(read(3, "suite-moved.counts", "--baseline", "suite").out())
+                .contains("Shop.isKey(Shop.java:24) has changed", "1 fail");
     }
 
     @Test

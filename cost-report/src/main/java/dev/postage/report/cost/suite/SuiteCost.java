@@ -126,7 +126,7 @@ public record SuiteCost(
         return tests.stream().anyMatch(test -> test.row().kind() == RowKind.TEST);
     }
 
-    /** The same suite as fixed limits and older baselines see it: with scaffolding, and without set-up. */
+    /** The same suite as fixed limits see it: with scaffolding, and without set-up. */
     public SuiteCost withScaffolding() {
         return withTests(tests.stream()
                 .filter(row -> !row.isSetUp())
