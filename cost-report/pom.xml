@@ -13,6 +13,9 @@
   <properties>
     <module.name>dev.postage.report</module.name>
     <maven-artifact.version>3.9.11</maven-artifact.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-text.version>1.15.0</commons-text.version>
+    <plexus-utils.version>4.1.0</plexus-utils.version>
     <!-- These tests run the agent's own jar, and share its instrumented classes. -->
     <test.cache>${maven.multiModuleProjectDirectory}/target/postage-cache/agent</test.cache>
   </properties>
@@ -81,6 +84,29 @@
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
       <version>${java-diff-utils.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>${commons-io.version}</version>
+    </dependency>
+    <!-- only for LevenshteinDistance, which needs no other library -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+      <version>${commons-text.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- matches wildcards; the matcher of Commons IO mishandles *? -->
+    <dependency>
+      <groupId>org.codehaus.plexus</groupId>
+      <artifactId>plexus-utils</artifactId>
+      <version>${plexus-utils.version}</version>
     </dependency>
     <!-- only for ComparableVersion, which needs no other library -->
     <dependency>

@@ -171,7 +171,7 @@ class HexInputTest {
     }
 
     private static List<String> messages(String text) throws IOException, CodecException {
-        HexInput hex = new HexInput(TextInput.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
+        HexInput hex = new HexInput(TextInput.utf8(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
         List<String> messages = new ArrayList<>();
         while (true) {
             try {

@@ -12,27 +12,23 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Text as it is saved on other machines than ours. */
 class TextInputTest {
-    private static final String MARK = "\ufeff";
+    private static TextInput open(byte[] bytes) {
+        return TextInput.utf8(new ByteArrayInputStream(bytes));
+    }
 
-    private static TextInput open(byte[] bytes) throws IOException, CodecException {
-        return TextInput.open(new ByteArrayInputStream(bytes));
+    @Test
+    void readsEveryCharacterThatIsText() throws Exception {
+        byte[] bytes = "größe 😀\n\ufffd".getBytes(StandardCharsets.UTF_8);
+        assertThat(open(bytes).text()).isEqualTo("größe 😀\n\ufffd");
+        assertThat(lines(open(bytes))).containsExactly("größe 😀", "\ufffd");
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, ''", "UTF-8, mark", "UTF-16LE, ''", "UTF-16LE, mark", "UTF-16BE, ''", "UTF-16BE, mark"})
-    void readsEachEncodingWithAMarkAndWithout(String encoding, String mark) throws Exception {
-        byte[] bytes = ((mark.isEmpty() ? "" : MARK) + "größe 😀\n{}").getBytes(encoding);
-        assertThat(open(bytes).text()).isEqualTo("größe 😀\n{}");
-        assertThat(lines(open(bytes))).containsExactly("größe 😀", "{}");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"a\n\nb", "a\n\nb\n", "a\r\n\r\nb\r\n", "a\r\n\r\nb", "a\r\rb\r", "\ufeffa\r\n\n\ufeffb"})
+    @ValueSource(strings = {"a\n\nb", "a\n\nb\n", "a\r\n\r\nb\r\n", "a\r\n\r\nb", "a\r\rb\r"})
     void endsLinesAsAnySystemDoes(String text) throws Exception {
         assertThat(lines(open(text.getBytes(StandardCharsets.UTF_8)))).containsExactly("a", "", "b");
     }
@@ -48,14 +44,12 @@ class TextInputTest {
     @Test
     void refusesALineThatIsNotUtf8AndReadsTheNext() throws Exception {
         TextInput text = open("gr\u00fcn\ngreen".getBytes(StandardCharsets.ISO_8859_1));
-        assertThatThrownBy(text::line).hasMessage("at offset 2: expected UTF-8 but found the byte fc");
+        assertThatThrownBy(text::line)
+                .hasMessage("at offset 2: expected UTF-8 text but found another encoding or binary data");
         assertThat(text.line()).contains("green");
         assertThat(text.line()).isEmpty();
         assertThatThrownBy(() -> open(new byte[] {'a', '\n', (byte) 0xe4}).text())
-                .hasMessage("at offset 2: expected UTF-8 but found the byte e4");
-        // half of a character in UTF-16
-        assertThatThrownBy(() -> open(new byte[] {(byte) 0xff, (byte) 0xfe, 'a', 0, 'b'}))
-                .hasMessage("at offset 4: expected UTF-16LE but found the byte 62");
+                .hasMessage("line 2: this is not valid UTF-8. Save the file as UTF-8");
     }
 
     private static List<String> lines(TextInput text) throws IOException, CodecException {

@@ -1,6 +1,6 @@
 package dev.postage.report.cost;
 
-import dev.postage.report.files.EditDistance;
+import dev.postage.report.files.Spelling;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -55,6 +55,6 @@ final class MetricSuggestions {
     }
 
     private static int distance(String text, MetricType type) {
-        return Math.min(EditDistance.between(text, type.key()), EditDistance.between(text, type.syntax()));
+        return Math.min(Spelling.distance(text, type.key()), Spelling.distance(text, type.syntax()));
     }
 }

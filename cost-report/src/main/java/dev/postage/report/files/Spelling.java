@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** Suggests what a mistyped name stands for. A hint starts with a space, or is empty if no name is close. */
 public final class Spelling {
@@ -21,8 +22,13 @@ public final class Spelling {
         int allowed = Math.min(MAX_EDITS, typed.replace("-", "").length() / 2);
         return known.stream()
                 .filter(name -> !name.equals(typed) && Math.abs(name.length() - typed.length()) <= allowed)
-                .filter(name -> EditDistance.between(typed, name) <= allowed)
-                .min(Comparator.comparingInt(name -> EditDistance.between(typed, name)));
+                .filter(name -> distance(typed, name) <= allowed)
+                .min(Comparator.comparingInt(name -> distance(typed, name)));
+    }
+
+    /** How many characters must be inserted, deleted or replaced to turn one text into the other. */
+    public static int distance(String one, String other) {
+        return LevenshteinDistance.getDefaultInstance().apply(one, other);
     }
 
     /** A question that offers the {@link #nearest} name. */

@@ -1,18 +1,19 @@
 package dev.postage.report.files;
 
-import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.input.TextInput;
 import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.Charsets;
+import org.apache.commons.io.input.BOMInputStream;
 
-/** Reads a text file that the user named, whatever encoding and line endings it was saved with. */
+/** Reads a text file that the user named, in UTF-8 or UTF-16 and with any line endings. */
 public final class TextFile {
     private static final String LIMIT_VARIABLE = "POSTAGE_MAX_FILE_MB";
     private static final int DEFAULT_LIMIT_MB = 128;
@@ -53,36 +54,27 @@ public final class TextFile {
     }
 
     /**
-     * The text in UTF-8, without a byte-order mark and with line feeds. Bytes that are not text are returned unchanged,
-     * so that the caller's parser reports the error.
+     * The text, without a byte-order mark and with line feeds.
      *
+     * @throws CharConversionException if it is in another encoding; the message names the file and the line
      * @throws IOException if the file cannot be read or is too large
      */
-    public static byte[] bytes(Path file) throws IOException {
-        byte[] saved = readAtMost(file, limitMb(System.getenv()));
-        try (TextInput in = TextInput.open(new ByteArrayInputStream(saved))) {
-            return in.text().getBytes(StandardCharsets.UTF_8);
-        } catch (CodecException e) {
-            return saved;
+    public static String read(Path file) throws IOException {
+        byte[] content = readAtMost(file, limitMb(System.getenv()));
+        try (TextInput in = open(new ByteArrayInputStream(content))) {
+            return in.text();
+        } catch (CharConversionException e) {
+            throw new CharConversionException(file + ", " + e.getMessage());
         }
     }
 
-    /**
-     * The text as a string.
-     *
-     * @throws IOException if the file cannot be read or decoded, or is too large
-     */
-    public static String read(Path file) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(bytes(file));
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-        } catch (CharacterCodingException e) {
-            int line = 1;
-            for (int i = 0; i < bytes.position(); i++) {
-                line += bytes.get(i) == '\n' ? 1 : 0;
-            }
-            throw new IOException(file + ", line " + line + ": invalid UTF-8. Save the file as UTF-8", e);
-        }
+    /** Opens a stream in the encoding of its byte-order mark, or as UTF-8 if it has none. */
+    public static TextInput open(InputStream in) throws IOException {
+        BOMInputStream content = BOMInputStream.builder()
+                .setInputStream(in)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        return new TextInput(content, Charsets.toCharset(content.getBOMCharsetName(), StandardCharsets.UTF_8));
     }
 
     static byte[] readAtMost(Path file, int limitMb) throws IOException {

@@ -1,6 +1,6 @@
 package dev.postage.report.launch;
 
-import dev.postage.report.files.EditDistance;
+import dev.postage.report.files.Spelling;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -20,12 +20,12 @@ final class SimilarNames {
         TreeMap<Integer, List<String>> byDistance = names.stream()
                 .distinct()
                 .collect(Collectors.groupingBy(
-                        name -> EditDistance.between(last, last(name)), TreeMap::new, Collectors.toList()));
+                        name -> Spelling.distance(last, last(name)), TreeMap::new, Collectors.toList()));
         if (byDistance.isEmpty() || byDistance.firstKey() > allowed) {
             return List.of();
         }
         return byDistance.firstEntry().getValue().stream()
-                .sorted(Comparator.comparingInt((String name) -> EditDistance.between(typed, name))
+                .sorted(Comparator.comparingInt((String name) -> Spelling.distance(typed, name))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }

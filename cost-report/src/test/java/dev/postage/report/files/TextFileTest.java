@@ -14,15 +14,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TextFileTest {
     @TempDir
     private Path folder;
 
-    @Test
-    void readsWhatWindowsSavesAsUnicode() throws IOException {
-        Path file = Files.write(folder.resolve("a.txt"), "\ufeffGröße\r\n日本\r\n".getBytes(StandardCharsets.UTF_16LE));
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsTheEncodingOfAByteOrderMark(Charset encoding) throws IOException {
+        Path file = Files.write(folder.resolve("a.txt"), "\ufeffGröße\r\n日本\r\n".getBytes(encoding));
         assertThat(TextFile.read(file)).isEqualTo("Größe\n日本\n");
+    }
+
+    @Test
+    void rejectsUtf16WithoutAMark() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.txt"), "one\n", StandardCharsets.UTF_16LE);
+        assertThatThrownBy(() -> TextFile.read(file))
+                .hasMessage(file + ", line 1: this is not valid UTF-8. Save the file as UTF-8");
+    }
+
+    @Test
+    void rejectsUtf16ThatEndsInsideACharacter() throws IOException {
+        Path file = Files.write(folder.resolve("a.txt"), new byte[] {(byte) 0xff, (byte) 0xfe, '\n', 0, 'b'});
+        assertThatThrownBy(() -> TextFile.read(file)).hasMessageContaining("line 2: this is not valid UTF-16LE");
     }
 
     /** A wrongly guessed character would change a name. */
@@ -31,7 +47,7 @@ final class TextFileTest {
         Path file = Files.write(folder.resolve("a.txt"), "one\nGröße\n".getBytes(Charset.forName("windows-1252")));
         assertThatThrownBy(() -> TextFile.read(file))
                 .isInstanceOf(IOException.class)
-                .hasMessage(file + ", line 2: invalid UTF-8. Save the file as UTF-8");
+                .hasMessage(file + ", line 2: this is not valid UTF-8. Save the file as UTF-8");
     }
 
     @Test

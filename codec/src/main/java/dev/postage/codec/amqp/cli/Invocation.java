@@ -69,12 +69,12 @@ final class Invocation {
     }
 
     /** Answers for all messages; false when one was not right and no object says so. */
-    boolean run(InputStream standardInput, PrintStream out) throws IOException, UsageException {
+    boolean run(TextInput.Opener texts, InputStream standardInput, PrintStream out) throws IOException, UsageException {
         try (InputStream in = arguments.file().isEmpty()
                 ? new ByteArrayInputStream(standardInput.readAllBytes())
                 : Files.newInputStream(path(arguments.file()))) {
             if (arguments.has("--hex-lines") || command.readsText()) {
-                lines(in, out);
+                lines(texts.open(in), out);
             } else {
                 answer(in.readAllBytes(), out);
             }
@@ -90,28 +90,24 @@ final class Invocation {
         }
     }
 
-    private void lines(InputStream in, PrintStream out) throws IOException {
-        try (TextInput text = TextInput.open(in)) {
-            HexInput hex = new HexInput(text);
-            boolean any = false;
-            boolean more = true;
-            while (more) {
-                try {
-                    Optional<byte[]> input = command.readsText() ? line(text) : hex.next();
-                    input.ifPresent(octets -> answer(octets, out));
-                    more = input.isPresent();
-                    any |= more;
-                } catch (CodecException e) {
-                    print(JsonResults.wrong(e), out);
-                    any = true;
-                }
+    private void lines(TextInput text, PrintStream out) throws IOException {
+        HexInput hex = new HexInput(text);
+        boolean any = false;
+        boolean more = true;
+        while (more) {
+            try {
+                Optional<byte[]> input = command.readsText() ? line(text) : hex.next();
+                input.ifPresent(octets -> answer(octets, out));
+                more = input.isPresent();
+                any |= more;
+            } catch (CodecException e) {
+                print(JsonResults.wrong(e), out);
+                any = true;
             }
-            if (!any && hex.passed()) {
-                // such as that of a variable that is not set
-                answer(new byte[0], out);
-            }
-        } catch (CodecException e) {
-            print(JsonResults.wrong(e), out);
+        }
+        if (!any && hex.passed()) {
+            // such as that of a variable that is not set
+            answer(new byte[0], out);
         }
     }
 

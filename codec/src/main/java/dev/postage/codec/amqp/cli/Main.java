@@ -1,5 +1,6 @@
 package dev.postage.codec.amqp.cli;
 
+import dev.postage.codec.input.TextInput;
 import dev.postage.codec.input.UserLocale;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -46,7 +47,7 @@ public final class Main {
     public static void main(String[] words) throws IOException {
         try (PrintStream out = stream(FileDescriptor.out);
                 PrintStream err = stream(FileDescriptor.err)) {
-            int code = run(words, System.in, out, err);
+            int code = run(words, TextInput::utf8, System.in, out, err);
             // a stream that prints keeps its errors to itself
             if (out.checkError()) {
                 err.println(
@@ -68,11 +69,12 @@ public final class Main {
      * Runs one command and leaves the streams open.
      *
      * @param words the command and its options
+     * @param texts opens the input if it is text
      * @param in the input to read if no file is given
      * @return the exit code: 0 for success, 1 for an invalid message, 2 for an invalid command line or an unreadable
      *     file
      */
-    public static int run(String[] words, InputStream in, PrintStream out, PrintStream err) {
+    public static int run(String[] words, TextInput.Opener texts, InputStream in, PrintStream out, PrintStream err) {
         if (words.length == 0
                 || words[0].equals("help")
                 || Arrays.stream(words).limit(2).anyMatch(HELP::contains)) {
@@ -84,7 +86,7 @@ public final class Main {
             if (loss.isPresent()) {
                 throw new UsageException(loss.get());
             }
-            return Invocation.of(words).run(in, out) ? OK : BAD_MESSAGE;
+            return Invocation.of(words).run(texts, in, out) ? OK : BAD_MESSAGE;
         } catch (UsageException e) {
             err.println("postage amqp: " + e.getMessage());
         } catch (NoSuchFileException e) {

@@ -4,6 +4,7 @@ import dev.postage.codec.gmq.idl.Compatibility;
 import dev.postage.codec.gmq.idl.IdlException;
 import dev.postage.codec.gmq.idl.IdlProblem;
 import dev.postage.codec.gmq.idl.Schema;
+import dev.postage.codec.input.TextInput;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -17,7 +18,7 @@ final class CheckCommand implements Command {
     }
 
     @Override
-    public int execute(List<String> arguments, PrintStream out, PrintStream err)
+    public int execute(List<String> arguments, TextInput.Opener texts, PrintStream out, PrintStream err)
             throws UsageException, IOException, IdlException {
         if (arguments.size() != 2) {
             throw new UsageException(
@@ -25,8 +26,9 @@ final class CheckCommand implements Command {
         }
         String oldFile = arguments.get(0);
         String newFile = arguments.get(1);
-        Schema old = Schema.parse(oldFile, Options.text(oldFile));
-        Optional<IdlProblem> problem = Compatibility.firstBreak(old, Schema.parse(newFile, Options.text(newFile)));
+        Schema old = Schema.parse(oldFile, Options.text(oldFile, texts));
+        Optional<IdlProblem> problem =
+                Compatibility.firstBreak(old, Schema.parse(newFile, Options.text(newFile, texts)));
         out.println(problem.map(IdlProblem::toString).orElse(newFile + " is a compatible extension of " + oldFile));
         return problem.isEmpty() ? GmqMain.OK : GmqMain.MALFORMED;
     }

@@ -8,6 +8,7 @@ import dev.postage.codec.gmq.frame.Parser;
 import dev.postage.codec.gmq.frame.ParserLimits;
 import dev.postage.codec.gmq.idl.IdlException;
 import dev.postage.codec.gmq.idl.Schema;
+import dev.postage.codec.input.TextInput;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -25,14 +26,14 @@ import java.util.stream.Stream;
 record CodingOptions(GmqType type, FrameHeaderLayout layout, boolean bare, String file) {
     static final String USAGE = " --idl FILE --type NAME [--layout compact|fixed] [--bare] ";
 
-    static CodingOptions of(List<String> arguments, String lines, String... flags)
+    static CodingOptions of(List<String> arguments, TextInput.Opener texts, String lines, String... flags)
             throws UsageException, IOException, IdlException {
         Set<String> withValue = Set.of("--idl", "--type", "--layout", lines);
         Set<String> without =
                 Stream.concat(Stream.of("--bare"), Stream.of(flags)).collect(Collectors.toSet());
         Options options = new Options(arguments, withValue, without);
         String idl = options.required("--idl");
-        Schema schema = Schema.parse(idl, Options.text(idl));
+        Schema schema = Schema.parse(idl, Options.text(idl, texts));
         try {
             GmqType type = GmqSchema.of(schema).type(options.required("--type"));
             FrameHeaderLayout layout = layout(options.value("--layout").orElse("compact"));

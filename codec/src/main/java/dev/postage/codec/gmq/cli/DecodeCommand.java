@@ -27,12 +27,12 @@ final class DecodeCommand implements Command {
     }
 
     @Override
-    public int execute(List<String> arguments, PrintStream out, PrintStream err)
+    public int execute(List<String> arguments, TextInput.Opener texts, PrintStream out, PrintStream err)
             throws UsageException, IOException, IdlException {
-        CodingOptions coding = CodingOptions.of(arguments, LINES, "--json");
+        CodingOptions coding = CodingOptions.of(arguments, texts, LINES, "--json");
         Parser parser = coding.parser();
         int code = GmqMain.OK;
-        try (TextInput lines = Options.lines(coding.file())) {
+        try (TextInput lines = Options.lines(coding.file(), texts)) {
             HexInput hex = new HexInput(lines);
             boolean blankIsValue = isValue(new byte[0], coding, parser);
             boolean any = false;

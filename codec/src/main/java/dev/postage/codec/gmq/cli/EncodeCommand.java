@@ -25,12 +25,12 @@ final class EncodeCommand implements Command {
     }
 
     @Override
-    public int execute(List<String> arguments, PrintStream out, PrintStream err)
+    public int execute(List<String> arguments, TextInput.Opener texts, PrintStream out, PrintStream err)
             throws UsageException, IOException, IdlException {
-        CodingOptions coding = CodingOptions.of(arguments, LINES);
+        CodingOptions coding = CodingOptions.of(arguments, texts, LINES);
         Composer composer = coding.composer();
         int code = GmqMain.OK;
-        try (TextInput lines = Options.lines(coding.file())) {
+        try (TextInput lines = Options.lines(coding.file(), texts)) {
             boolean any = false;
             boolean blank = false;
             boolean more = true;

@@ -6,6 +6,7 @@ import dev.postage.codec.gmq.frame.FrameHeaderLayout;
 import dev.postage.codec.gmq.frame.FrameScanner;
 import dev.postage.codec.gmq.frame.ParserLimits;
 import dev.postage.codec.input.HexDigits;
+import dev.postage.codec.input.TextInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,7 +25,8 @@ final class FramesCommand implements Command {
     }
 
     @Override
-    public int execute(List<String> arguments, PrintStream out, PrintStream err) throws UsageException, IOException {
+    public int execute(List<String> arguments, TextInput.Opener texts, PrintStream out, PrintStream err)
+            throws UsageException, IOException {
         FrameHeaderLayout layout = FrameHeaderLayout.COMPACT;
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {

@@ -3,6 +3,7 @@ package dev.postage.codec.gmq.cli;
 import dev.postage.codec.gmq.generate.JavaGenerator;
 import dev.postage.codec.gmq.idl.IdlException;
 import dev.postage.codec.gmq.idl.Schema;
+import dev.postage.codec.input.TextInput;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -19,19 +20,20 @@ final class GenerateCommand implements Command {
     }
 
     @Override
-    public int execute(List<String> arguments, PrintStream out, PrintStream err)
+    public int execute(List<String> arguments, TextInput.Opener texts, PrintStream out, PrintStream err)
             throws UsageException, IOException, IdlException {
-        out.println(execute(arguments));
+        out.println(execute(arguments, texts));
         return GmqMain.OK;
     }
 
     /** Writes the files and tells how many. */
-    static String execute(List<String> arguments) throws UsageException, IOException, IdlException {
+    static String execute(List<String> arguments, TextInput.Opener texts)
+            throws UsageException, IOException, IdlException {
         Options options = new Options(arguments, Set.of("--idl", "--package", "-o"), Set.of("--keep-unknown"));
         String idl = options.required("--idl");
         String packageName = options.required("--package");
         Path folder = Options.path(options.required("-o")).resolve(packageName.replace('.', '/'));
-        Schema schema = Schema.parse(idl, Options.text(idl));
+        Schema schema = Schema.parse(idl, Options.text(idl, texts));
         Map<String, String> files = files(schema, packageName, options.has("--keep-unknown"));
         Files.createDirectories(folder);
         for (Map.Entry<String, String> file : files.entrySet()) {

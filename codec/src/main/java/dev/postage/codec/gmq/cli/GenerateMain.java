@@ -1,6 +1,7 @@
 package dev.postage.codec.gmq.cli;
 
 import dev.postage.codec.gmq.idl.IdlException;
+import dev.postage.codec.input.TextInput;
 import java.io.IOException;
 import java.util.List;
 
@@ -21,7 +22,7 @@ public final class GenerateMain {
      */
     public static void main(String[] arguments) throws IOException, IdlException {
         try {
-            System.out.println("gmq: " + GenerateCommand.execute(List.of(arguments)));
+            System.out.println("gmq: " + GenerateCommand.execute(List.of(arguments), TextInput::utf8));
         } catch (UsageException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

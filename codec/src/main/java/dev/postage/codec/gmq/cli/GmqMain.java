@@ -1,6 +1,7 @@
 package dev.postage.codec.gmq.cli;
 
 import dev.postage.codec.gmq.idl.IdlException;
+import dev.postage.codec.input.TextInput;
 import dev.postage.codec.input.UserLocale;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -38,7 +39,7 @@ public final class GmqMain {
         // buffered, because there may be many lines, and UTF-8 wherever it runs
         PrintStream out = new PrintStream(
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)), false, StandardCharsets.UTF_8);
-        int code = execute(List.of(arguments), out, System.err);
+        int code = execute(List.of(arguments), TextInput::utf8, out, System.err);
         // a stream that prints keeps its errors to itself
         if (out.checkError()) {
             System.err.println(
@@ -53,9 +54,10 @@ public final class GmqMain {
      * Runs one sub-command and leaves the streams open.
      *
      * @param arguments the sub-command and its options
+     * @param texts opens schemas and other text
      * @return the exit code: 0 for success, 1 for invalid bytes or values, 2 for an invalid command line
      */
-    public static int execute(List<String> arguments, PrintStream out, PrintStream err) {
+    public static int execute(List<String> arguments, TextInput.Opener texts, PrintStream out, PrintStream err) {
         if (arguments.stream().limit(1).anyMatch("help"::equals)
                 || arguments.stream().limit(2).anyMatch(HELP::contains)) {
             out.println("usage:");
@@ -76,7 +78,7 @@ public final class GmqMain {
             return USAGE;
         }
         try {
-            return command.execute(arguments.subList(1, arguments.size()), out, err);
+            return command.execute(arguments.subList(1, arguments.size()), texts, out, err);
         } catch (UsageException e) {
             err.println("gmq: " + e.getMessage() + System.lineSeparator() + "  postage gmq " + command.usage());
         } catch (IdlException e) {

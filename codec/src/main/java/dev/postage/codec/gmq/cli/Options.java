@@ -1,8 +1,8 @@
 package dev.postage.codec.gmq.cli;
 
-import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.input.TextInput;
 import dev.postage.codec.input.UserLocale;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -51,11 +51,11 @@ final class Options {
     }
 
     /** The whole text of a file. */
-    static String text(String file) throws UsageException, IOException {
-        try (TextInput text = TextInput.open(open(file))) {
+    static String text(String file, TextInput.Opener texts) throws UsageException, IOException {
+        try (TextInput text = texts.open(open(file))) {
             return text.text();
-        } catch (CodecException e) {
-            throw new UsageException("in " + file + " " + e.getMessage());
+        } catch (CharConversionException e) {
+            throw new UsageException(file + ", " + e.getMessage());
         }
     }
 
@@ -67,12 +67,8 @@ final class Options {
     }
 
     /** The lines of a file, or of the standard input for {@code -}. */
-    static TextInput lines(String file) throws UsageException, IOException {
-        try {
-            return TextInput.open(file.equals("-") ? System.in : open(file));
-        } catch (CodecException e) {
-            throw new UsageException("in " + file + " " + e.getMessage());
-        }
+    static TextInput lines(String file, TextInput.Opener texts) throws UsageException, IOException {
+        return texts.open(file.equals("-") ? System.in : open(file));
     }
 
     private static InputStream open(String file) throws UsageException, IOException {

@@ -1,5 +1,6 @@
 package dev.postage.codec.amqp.cli;
 
+import dev.postage.codec.input.TextInput;
 import dev.postage.codec.json.JsonException;
 import dev.postage.codec.json.JsonObject;
 import dev.postage.codec.json.JsonReader;
@@ -35,6 +36,7 @@ final class CommandLine {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int code = Main.run(
                 words,
+                TextInput::utf8,
                 new ByteArrayInputStream(input),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));

@@ -3,6 +3,7 @@ package dev.postage.codec.gmq.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.codec.gmq.Vectors;
+import dev.postage.codec.input.TextInput;
 import dev.postage.codec.json.JsonReader;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -201,13 +202,15 @@ class CodingCommandsTest {
         Result encoded = encode(idl, "t", Files.write(folder.resolve("json"), json));
         assertThat(encoded.code()).isEqualTo(1);
         assertThat(encoded.lines())
-                .containsExactly("{\"error\":\"at offset 6: expected UTF-8 but found the byte ff\"}", "e20161");
+                .containsExactly(
+                        "{\"error\":\"at offset 6: expected UTF-8 text but found another encoding or binary data\"}",
+                        "e20161");
         byte[] hex = "e2\u00e90161\ne20161\n".getBytes(StandardCharsets.ISO_8859_1);
         Result decoded = decode(idl, "t", Files.write(folder.resolve("hex"), hex));
         assertThat(decoded.code()).isEqualTo(1);
         assertThat(decoded.lines())
                 .containsExactly(
-                        "{\"error\":\"at offset 1: expected hex digits but found the byte e9\",\"offset\":1}",
+                        "{\"error\":\"at offset 1: expected hex digits but found another encoding or binary data\",\"offset\":1}",
                         "{\"s\":\"a\"}");
     }
 
@@ -218,8 +221,8 @@ class CodingCommandsTest {
                 .isEqualTo(new Result(
                         2,
                         "",
-                        "gmq: in " + idl + " at offset 1: expected UTF-8 but found the byte c3" + System.lineSeparator()
-                                + "  postage gmq check OLD NEW" + System.lineSeparator()));
+                        "gmq: " + idl + ", line 1: this is not valid UTF-8. Save the file as UTF-8"
+                                + System.lineSeparator() + "  postage gmq check OLD NEW" + System.lineSeparator()));
         assertThat(run("check", folder.toString(), idl.toString()).err())
                 .startsWith("gmq: " + folder + " is a folder, not a file");
     }
@@ -249,6 +252,7 @@ class CodingCommandsTest {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int code = GmqMain.execute(
                 List.of(arguments),
+                TextInput::utf8,
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
         return new Result(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));

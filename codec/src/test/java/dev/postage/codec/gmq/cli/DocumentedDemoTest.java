@@ -2,6 +2,7 @@ package dev.postage.codec.gmq.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.codec.input.TextInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -43,7 +44,8 @@ class DocumentedDemoTest {
         int file = arguments.size() - 1;
         arguments.set(file, DOCS.resolve("gmq").resolve(arguments.get(file)).toString());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int code = GmqMain.execute(arguments, new PrintStream(out, true, StandardCharsets.UTF_8), System.err);
+        int code = GmqMain.execute(
+                arguments, TextInput::utf8, new PrintStream(out, true, StandardCharsets.UTF_8), System.err);
         assertThat(code).isZero();
         return out.toString(StandardCharsets.UTF_8).strip();
     }

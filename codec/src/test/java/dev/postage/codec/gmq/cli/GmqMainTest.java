@@ -2,6 +2,7 @@ package dev.postage.codec.gmq.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.codec.input.TextInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,6 +20,7 @@ class GmqMainTest {
     private int run(String... arguments) {
         return GmqMain.execute(
                 List.of(arguments),
+                TextInput::utf8,
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
     }

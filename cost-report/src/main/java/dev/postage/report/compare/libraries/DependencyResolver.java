@@ -1,6 +1,7 @@
 package dev.postage.report.compare.libraries;
 
 import dev.postage.report.compare.tools.ExternalTool;
+import dev.postage.report.document.text.XmlEscaper;
 import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.files.libraries.Library;
 import dev.postage.report.launch.Cleanup;
@@ -124,9 +125,7 @@ record DependencyResolver(Maven maven, Path folder, Cleanup cleanup) {
     }
 
     private static String element(String name, String text) {
-        return text.isEmpty()
-                ? ""
-                : "<" + name + ">" + text.replace("&", "&amp;").replace("<", "&lt;") + "</" + name + ">";
+        return text.isEmpty() ? "" : "<" + name + ">" + XmlEscaper.escaped(text) + "</" + name + ">";
     }
 
     private static <T> String each(Collection<T> items, Function<T, String> xml) {

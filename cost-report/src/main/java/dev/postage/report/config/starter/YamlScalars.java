@@ -3,6 +3,8 @@ package dev.postage.report.config.starter;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
 
 /** Formats YAML values, quoting them only if necessary. */
 final class YamlScalars {
@@ -18,24 +20,11 @@ final class YamlScalars {
     }
 
     private static String quoted(String value) {
-        StringBuilder text = new StringBuilder("\"");
-        value.chars().forEach(each -> {
-            char letter = (char) each;
-            if (letter == '"' || letter == '\\') {
-                text.append('\\').append(letter);
-            } else if (!isPrintable(letter)) {
-                text.append(String.format("\\u%04x", each));
-            } else {
-                text.append(letter);
-            }
-        });
-        return text.append('"').toString();
-    }
-
-    /** YAML rejects other characters or treats them as line breaks. */
-    private static boolean isPrintable(char letter) {
-        boolean lineEnd = letter == 0x2028 || letter == 0x2029;
-        return !Character.isISOControl(letter) && !lineEnd && letter != 0xFEFF && letter < 0xFFFE;
+        DumperOptions options = new DumperOptions();
+        options.setDefaultScalarStyle(DumperOptions.ScalarStyle.DOUBLE_QUOTED);
+        options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+        options.setSplitLines(false);
+        return new Yaml(options).dump(value).strip();
     }
 
     static String list(List<String> values) {
