@@ -4,6 +4,7 @@ import dev.postage.codec.amqp.cli.Main;
 import dev.postage.codec.gmq.cli.GmqMain;
 import dev.postage.report.cli.bench.CodecBenchmarks;
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.files.TextFile;
 import dev.postage.report.launch.Cleanup;
 import java.io.BufferedOutputStream;
 import java.io.PrintStream;
@@ -21,7 +22,7 @@ enum DelegatedCommand {
         @Override
         int run(List<String> words, Console console, Cleanup cleanup) {
             PrintStream out = buffered(console);
-            int code = Main.run(words.toArray(String[]::new), System.in, out, console.err());
+            int code = Main.run(words.toArray(String[]::new), TextFile::open, System.in, out, console.err());
             out.flush();
             return code;
         }
@@ -30,7 +31,7 @@ enum DelegatedCommand {
         @Override
         int run(List<String> words, Console console, Cleanup cleanup) {
             PrintStream out = buffered(console);
-            int code = GmqMain.execute(words, out, console.err());
+            int code = GmqMain.execute(words, TextFile::open, out, console.err());
             out.flush();
             return code;
         }

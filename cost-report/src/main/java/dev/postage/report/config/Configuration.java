@@ -4,9 +4,8 @@ import dev.postage.report.cost.Owners;
 import dev.postage.report.files.Spelling;
 import dev.postage.report.files.TextFile;
 import dev.postage.report.launch.Program;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -134,15 +133,12 @@ public record Configuration(
                 throw new ConfigurationException(file + " is too large for a configuration file: it has " + size
                         + " bytes, and the limit is " + MAX_BYTES);
             }
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(TextFile.bytes(file)))
-                    .toString();
+            return TextFile.read(file);
         } catch (java.nio.file.NoSuchFileException e) {
             throw new ConfigurationException(
                     file + " does not exist." + Spelling.hint(file) + " Check the path given with --config");
-        } catch (java.nio.charset.CharacterCodingException e) {
-            throw new ConfigurationException(file + " is not valid UTF-8. Save it as UTF-8");
+        } catch (CharConversionException e) {
+            throw new ConfigurationException(e.getMessage());
         } catch (IOException e) {
             throw new ConfigurationException(file + " cannot be read: " + e.getMessage());
         }

@@ -1,7 +1,7 @@
 package dev.postage.report.cost.code.marks;
 
-import dev.postage.report.files.EditDistance;
 import dev.postage.report.files.SourceSyntax;
+import dev.postage.report.files.Spelling;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -94,7 +94,7 @@ public record Mark(String path, String source, int position, Kind kind) {
         if (prefix && word.equals("ignore") && (first || joined || last)) {
             return Optional.of(Kind.IGNORE);
         }
-        boolean similar = (name.equals("postage") || (colon && EditDistance.between(name, "postage") <= 2))
+        boolean similar = (name.equals("postage") || (colon && Spelling.distance(name, "postage") <= 2))
                 && Stream.of("hot", "ignore")
                         .anyMatch(known -> isAnagram(word, known) || (last && isNear(word, known)));
         boolean meant = (prefix && joined && first) || (similar && (first || joined || (colon && last)));
@@ -114,7 +114,7 @@ public record Mark(String path, String source, int position, Kind kind) {
     }
 
     private static boolean isNear(String word, String known) {
-        return word.startsWith(known) || EditDistance.between(word, known) <= known.length() / 3;
+        return word.startsWith(known) || Spelling.distance(word, known) <= known.length() / 3;
     }
 
     static int lineStart(String source, int position) {
