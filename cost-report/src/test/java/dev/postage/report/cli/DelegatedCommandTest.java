@@ -21,7 +21,7 @@ final class DelegatedCommandTest {
     void amqpFollowsAByteOrderMark(Charset encoding) throws IOException {
         String messages = saved("messages", "005377a10161\r\n", encoding);
 
-        assertThat(run("amqp", "inspect", "--hex-lines", messages)).contains("amqp-value", "\"a\"");
+        assertThat(run("amqp", "inspect", "--hex-lines", messages)).contains("amqp-value", "string a");
     }
 
     @ParameterizedTest
