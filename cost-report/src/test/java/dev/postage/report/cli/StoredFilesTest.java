@@ -139,11 +139,13 @@ final class StoredFilesTest {
 
     @ParameterizedTest(name = "schema {0}")
     @CsvSource({"1, stored/2a86b3a, classes, order", "2, stored/bcf328e, target/importer.jar, row"})
-    void configuration(int schema, String place, String classPath, String name) throws IOException, ConfigurationException {
+    void configuration(int schema, String place, String classPath, String name)
+            throws IOException, ConfigurationException {
         Path file = Files.copy(RESOURCES.resolve(place).resolve("postage.yaml"), folder.resolve("postage.yaml"));
         Files.createDirectories(folder.resolve(classPath));
 
-        ConfiguredScenario only = Configuration.read(file, Optional.empty()).scenarios().get(0);
+        ConfiguredScenario only =
+                Configuration.read(file, Optional.empty()).scenarios().get(0);
 
         assertThat(file).content().startsWith("schema: " + schema + "\n");
         assertThat(only.scenario().name()).isEqualTo(name);
@@ -152,7 +154,12 @@ final class StoredFilesTest {
 
     @Test
     void storedAmqpMessage() {
-        String message = run(0, "amqp", "load", "--hex-lines", RESOURCES.resolve("stored/2a86b3a/stored.hex").toString());
+        String message = run(
+                0,
+                "amqp",
+                "load",
+                "--hex-lines",
+                RESOURCES.resolve("stored/2a86b3a/stored.hex").toString());
 
         // a header that says durable, priority 3 and 20 seconds to live, and the data section "body"
         assertThat(message).startsWith("005370c009034150037000004e20").contains("005375a004626f6479");
