@@ -53,7 +53,6 @@ import dev.postage.agent.library.LibraryCheck;
 import dev.postage.agent.library.SeedVisitor;
 import dev.postage.agent.library.handler.WatchedCode;
 import dev.postage.agent.library.request.Hooks;
-import dev.postage.agent.library.request.RowsVersion;
 import dev.postage.agent.options.AgentOptions;
 import dev.postage.agent.options.CountingUnitDetector;
 import dev.postage.agent.probe.Probes;
@@ -157,8 +156,8 @@ final class AgentInstaller {
                 options.dumps(),
                 countsCalls ? 0 : options.expected(),
                 List.of(BootClasses.names()));
-        RowsVersion rows = new RowsVersion(options.rowsVersion());
-        boolean splitsRows = rows.splitsRows() && options.requests() && options.apart() && !options.pinned();
+
+        boolean splitsRows = options.requests() && options.apart() && !options.pinned();
         WatchedCode watched = new WatchedCode(splitsRows, options.own());
         ClassOrigins origins = new ClassOrigins(watched, options.scaffolding());
         InvocationCosts points =
@@ -168,13 +167,10 @@ final class AgentInstaller {
         }
         LibraryCheck libraries = new LibraryCheck(options.pinned());
 
-        PostageRequests.followsAnswers = rows.followsAnswers();
-        PostageRequests.findsHandlers = rows.findsHandlers();
         PostageRequests.splitsRows = splitsRows;
         PostageHandlers.starting = options.requestThreads();
-        Optional<Hooks> hooks = options.requests()
-                ? Optional.of(new Hooks(options.requestThreads(), options.rowsVersion(), libraries))
-                : Optional.empty();
+        Optional<Hooks> hooks =
+                options.requests() ? Optional.of(new Hooks(options.requestThreads(), libraries)) : Optional.empty();
         LiveSnapshots snapshots = new LiveSnapshots(
                 options.out(), options.snapshotSeconds(), !options.tests().isEmpty());
         if (hooks.isPresent()) {

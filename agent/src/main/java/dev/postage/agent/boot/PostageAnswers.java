@@ -74,9 +74,9 @@ public final class PostageAnswers {
         }
     }
 
-    /** The current thread's counters; null if it is muted, or if round trips stay with their readers. */
+    /** The current thread's counters; null if it is muted, or if no request has begun. */
     private static PostageThread following() {
-        return PostageRequests.serving && PostageRequests.followsAnswers ? PostageRequests.counting() : null;
+        return PostageRequests.serving ? PostageRequests.counting() : null;
     }
 
     private static void add(PostageSocket socket, PostageRequest request, PostageOrigin origin) {

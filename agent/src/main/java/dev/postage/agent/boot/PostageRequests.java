@@ -8,12 +8,6 @@ import jdk.internal.vm.annotation.DontInline;
  */
 public final class PostageRequests {
 
-    /** Whether a round trip follows its request. */
-    public static boolean followsAnswers;
-
-    /** Whether a lambda listener gets a row. */
-    public static boolean findsHandlers;
-
     /** Whether the handlers inside a request can get rows. */
     public static boolean splitsRows;
 

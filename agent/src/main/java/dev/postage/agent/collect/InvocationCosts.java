@@ -3,7 +3,6 @@ package dev.postage.agent.collect;
 import dev.postage.agent.boot.PostageExecution;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostagePages;
-import dev.postage.agent.boot.PostageRequests;
 import dev.postage.agent.boot.PostageSeeds;
 import dev.postage.agent.boot.PostageSlice;
 import dev.postage.agent.boot.PostageSuspendCall;
@@ -102,7 +101,7 @@ public final class InvocationCosts {
     /** The current thread enters a delivery point; {@code self} may be null, and {@code call} is unless it is a suspend function. */
     public void enters(
             PostageThread state, int classNumber, int method, Object self, PostageSuspendCall call, boolean delivery) {
-        boolean inRow = delivery && requests.isPresent() && PostageRequests.findsHandlers;
+        boolean inRow = delivery && requests.isPresent();
         InvocationStatistics lambda = inRow ? points.lambdaListener(classNumber, method) : null;
         InvocationStatistics point = lambda != null ? lambda : points.point(classNumber, method, self, call);
         if (point != null) {

@@ -47,7 +47,6 @@ import java.util.regex.Pattern;
  * @param startupJar where to write the classes that the JVM loaded before the agent, instrumented for later JVMs to start with
  * @param requests whether requests get rows
  * @param requestThreads whether snapshots also list each of those rows as a thread
- * @param rowsVersion the version of the rules that give work to those rows
  * @param own the code in which handlers of unknown frameworks get rows; empty if there is none
  * @param snapshotSeconds how often a running service writes its counts; or one of the constants of {@code LiveSnapshots}
  * @param longTimeouts whether the timeouts of test frameworks are extended
@@ -87,7 +86,6 @@ public record AgentOptions(
         Optional<Path> startupJar,
         boolean requests,
         boolean requestThreads,
-        int rowsVersion,
         Optional<OwnCode> own,
         long snapshotSeconds,
         boolean longTimeouts,

@@ -7,8 +7,6 @@ import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoint;
 import dev.postage.agent.library.ClassPrefixes;
 import dev.postage.agent.library.handler.OwnCode;
-import dev.postage.agent.library.request.Hooks;
-import dev.postage.agent.library.request.RowsVersion;
 import dev.postage.agent.metrics.EntriesMetric;
 import dev.postage.agent.metrics.ExtraMetrics;
 import dev.postage.agent.metrics.OwnCallsMetric;
@@ -23,7 +21,7 @@ import java.util.regex.Pattern;
 /** Splits the text of the {@link AgentOptions} into keys and values, and collects them. */
 final class OptionParser {
     private static final String VALID =
-            "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, "
+            "valid keys are out (required), delivery, test, apart, requests, own, snapshots, inside, "
                     + "follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
                     + "scaffolding, jacoco, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
                     + "contacts, isolated and hold";
@@ -62,7 +60,6 @@ final class OptionParser {
     private boolean fixedSeeds;
     private boolean skipsFailures;
     private String requests = "";
-    private int rowsVersion = Hooks.ROWS_VERSION;
     private long snapshotSeconds = LiveSnapshots.AUTOMATIC;
     private Optional<Path> startupJar = Optional.empty();
 
@@ -109,7 +106,6 @@ final class OptionParser {
             case "apart" -> apart = Optional.of(OptionValues.choice(key, value, "on", "off"));
             case "requests" -> requests = OptionValues.requests(value);
             case "own" -> own.add(value);
-            case "rows" -> rowsVersion = OptionValues.rowsVersion(value);
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
             // these two have no effect: tasks are always followed, and JaCoCo is never counted
@@ -202,7 +198,6 @@ final class OptionParser {
                 startupJar,
                 tracked,
                 requests.equals("threads"),
-                rowsVersion,
                 handlers,
                 // another thread would take hash codes out of the fixed sequence
                 pinned && snapshotSeconds == LiveSnapshots.AUTOMATIC ? LiveSnapshots.OFF : snapshotSeconds,
@@ -234,7 +229,7 @@ final class OptionParser {
     /** Whoever names tests or a delivery point for a JVM of their own has said what to count. */
     private boolean findsHandlers() {
         boolean told = !tests.isEmpty() || (!deliveries.isEmpty() && !requests.equals("threads"));
-        return new RowsVersion(rowsVersion).findsHandlers() && !pinned && (!told || !own.isEmpty());
+        return !pinned && (!told || !own.isEmpty());
     }
 
     private List<ExtraMetric> extraMetrics(Optional<OwnCode> handlers) {

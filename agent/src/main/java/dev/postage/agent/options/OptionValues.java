@@ -3,7 +3,6 @@ package dev.postage.agent.options;
 import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoint;
-import dev.postage.agent.library.request.Hooks;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,14 +76,6 @@ final class OptionValues {
             return value.equals(one);
         }
         throw new IllegalArgumentException("option " + key + "=" + value + " is invalid: use " + one + " or " + other);
-    }
-
-    static int rowsVersion(String value) {
-        int version = value.length() == 1 ? value.charAt(0) - '0' : 0;
-        if (version < 1 || version > Hooks.ROWS_VERSION) {
-            throw new IllegalArgumentException("option rows=" + value + " is invalid: use 1 to " + Hooks.ROWS_VERSION);
-        }
-        return version;
     }
 
     static CountingUnit unit(String value) {

@@ -57,12 +57,6 @@ class HandlersIT {
                 .doesNotContainKey(".handlers.execute");
     }
 
-    @Tag("ci")
-    @Test
-    void guessesNoHandlerUnderTheFirstVersionOfTheRules() throws IOException {
-        assertThat(rows(",rows=1,own=" + PROGRAM)).isEmpty();
-    }
-
     /** The rows by name, without the program's class. */
     private Map<String, Row> rows(String options) throws IOException {
         Path out = folder.resolve("bus.counts");

@@ -162,11 +162,8 @@ final class UnknownRouterIT {
     }
 
     @Test
-    void judgesEachHandlerInATestSuiteUnlessItsBaselineIsOlder() throws Exception {
+    void judgesEachHandlerInATestSuite() throws Exception {
         compile("ShopTest.java", TEST, "test-classes");
-        assertThat(runTests("old", "rows=2").tests()).noneMatch(TestCost::isHandler);
-        CommandLineRun.of(folder, "read", "old.counts", "--save-baseline", "old")
-                .ends(0);
         SuiteCost suite = runTests("main", "");
         CommandLineRun.of(folder, "read", "main.counts", "--save-baseline", "main")
                 .ends(0);
@@ -188,7 +185,6 @@ final class UnknownRouterIT {
                         .ends(3)
                         .out())
                 .contains(TEA);
-        CommandLineRun.of(folder, "read", "edited.counts", "--baseline", "old").ends(0);
     }
 
     @Test

@@ -94,8 +94,7 @@ public final class DeliveryPoints {
     }
 
     private String hookKey() {
-        return (hooks().includesListeners() ? " hooks with listeners " : " hooks ")
-                .concat(Integer.toString(hooks().version()));
+        return hooks().includesListeners() ? " hooks with listeners" : " hooks";
     }
 
     /** The numbers of the hooks that may match in a class. */

@@ -45,10 +45,7 @@ public final class RequestCalls {
         if (hook.role() == Hook.Role.MESSAGES) {
             // the messages that a test or listener goes through are part of its own work
             String message = plan.facts().messageType;
-            return message != null
-                    && !plan.constructor()
-                    && !isPoint
-                    && Libraries.mayHandle(plan.className(), message, hook.includesCopies());
+            return message != null && !plan.constructor() && !isPoint && Libraries.mayHandle(plan.className(), message);
         }
         boolean needsReceiver = hook.role() != Hook.Role.CALL && hook.role() != Hook.Role.EVENT_LOOP;
         return (!needsReceiver || plan.isThis(0))

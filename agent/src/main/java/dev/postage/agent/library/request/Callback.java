@@ -39,14 +39,6 @@ class Callback extends Hook {
     }
 
     @Override
-    final void includeCopies() {
-        super.includeCopies();
-        for (Hook candidate : methods) {
-            candidate.includeCopies();
-        }
-    }
-
-    @Override
     public final int callbackVariable() {
         return variable;
     }

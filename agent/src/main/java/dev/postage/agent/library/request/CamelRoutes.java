@@ -36,11 +36,6 @@ final class CamelRoutes implements Framework {
     }
 
     @Override
-    public int since() {
-        return 2;
-    }
-
-    @Override
     public List<Hook> hooks() {
         return List.of(
                 new Processes().required(),

@@ -10,9 +10,4 @@ interface Framework {
 
     /** The methods to watch. */
     List<Hook> hooks();
-
-    /** The first {@linkplain Hooks#ROWS_VERSION version of the rows} that uses its hooks. */
-    default int since() {
-        return 1;
-    }
 }

@@ -32,8 +32,7 @@ public class Hook {
     final String method;
     private final String parameters;
     private final Role role;
-    private ClassPattern owner;
-    private boolean withCopies;
+    private final ClassPattern owner;
     private boolean required;
     private boolean watched;
     private volatile boolean found;
@@ -44,12 +43,14 @@ public class Hook {
     }
 
     /**
+     * The class, and the types in the descriptor, also match their {@linkplain ClassPattern#withCopies relocated copies}.
+     *
      * @param owner the internal name of the declaring class, with an optional {@code *} at either end
      * @param method its name, optionally followed by the beginning of its descriptor
      */
     Hook(String owner, String method, Role role) {
         int descriptor = method.indexOf('(') < 0 ? method.length() : method.indexOf('(');
-        this.owner = new ClassPattern(owner);
+        this.owner = new ClassPattern(owner).withCopies();
         this.method = method.substring(0, descriptor);
         this.parameters = method.substring(descriptor);
         this.role = role;
@@ -89,17 +90,6 @@ public class Hook {
         }
     }
 
-    /** Makes the class, and the types in the descriptor, match their {@linkplain ClassPattern#withCopies relocated copies} too. */
-    void includeCopies() {
-        owner = owner.withCopies();
-        withCopies = true;
-    }
-
-    /** Whether it applies to the relocated copies of a library. */
-    public final boolean includesCopies() {
-        return withCopies;
-    }
-
     /** What happens in the method. */
     public final Role role() {
         return role;
@@ -119,7 +109,7 @@ public class Hook {
     public boolean matches(int access, String name, String descriptor, Set<String> annotations) {
         return name.equals(method)
                 && (access & Opcodes.ACC_BRIDGE) == 0
-                && (descriptor.startsWith(parameters) || (withCopies && hasRelocatedParameters(descriptor)));
+                && (descriptor.startsWith(parameters) || hasRelocatedParameters(descriptor));
     }
 
     private boolean hasRelocatedParameters(String descriptor) {

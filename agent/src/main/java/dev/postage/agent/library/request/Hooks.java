@@ -8,43 +8,28 @@ import java.util.List;
 /** The hooks of all frameworks. Instrumented code refers to them by number. Immutable. */
 public final class Hooks {
 
-    /**
-     * The version of the rules that give work to rows. A service is measured by the version in its baseline, whose rows thereby keep their
-     * names and their work. Raise it once per release that adds a row, renames one, or moves work between them.
-     */
-    public static final int ROWS_VERSION = 3;
-
     private final List<String> frameworks = new ArrayList<>();
 
     /** An array, because it is read for every class and request, and the JDK's lists are instrumented. */
     private final Hook[] hooks;
 
     private final boolean withListeners;
-    private final int version;
 
-    /**
-     * @param withListeners whether listeners need a hook, because they are no delivery points in this JVM
-     * @param version from 1 to {@link #ROWS_VERSION}
-     */
-    public Hooks(boolean withListeners, int version, LibraryCheck check) {
+    /** @param withListeners whether listeners need a hook, because they are no delivery points in this JVM */
+    public Hooks(boolean withListeners, LibraryCheck check) {
         this.withListeners = withListeners;
-        this.version = version;
         List<Hook> all = new ArrayList<>();
-        RowsVersion rules = new RowsVersion(version);
-        for (Framework framework : frameworks(withListeners, rules)) {
-            for (Hook hook : framework.since() <= version ? framework.hooks() : List.<Hook>of()) {
+        for (Framework framework : frameworks(withListeners)) {
+            for (Hook hook : framework.hooks()) {
                 all.add(hook);
                 frameworks.add(framework.name());
-                if (rules.matchesOtherNames()) {
-                    hook.includeCopies();
-                }
                 hook.register(framework.name(), check);
             }
         }
         hooks = all.toArray(new Hook[0]);
     }
 
-    private static List<Framework> frameworks(boolean withListeners, RowsVersion version) {
+    private static List<Framework> frameworks(boolean withListeners) {
         return List.of(
                 new AnnotatedMethods(withListeners),
                 new CamelRoutes(),
@@ -55,9 +40,9 @@ public final class Hooks {
                 new JdkConcurrency(),
                 new JdkHttpServer(),
                 new Jersey(),
-                new Jetty(version),
+                new Jetty(),
                 new JmsListeners(),
-                new KafkaConsumers(version),
+                new KafkaConsumers(),
                 new KafkaStreams(),
                 new Ktor(),
                 new Micronaut(),
@@ -65,7 +50,7 @@ public final class Hooks {
                 new NettyHttp(),
                 new NettyTasks(),
                 new QuarkusRest(),
-                new RabbitConsumers(version),
+                new RabbitConsumers(),
                 new Reactor(),
                 new ReactorNetty(),
                 new Resteasy(),
@@ -95,11 +80,6 @@ public final class Hooks {
     /** Whether listeners have a hook. */
     public boolean includesListeners() {
         return withListeners;
-    }
-
-    /** The {@linkplain #ROWS_VERSION version of the rows} that these hooks give. */
-    public int version() {
-        return version;
     }
 
     /** The hook with this number. */

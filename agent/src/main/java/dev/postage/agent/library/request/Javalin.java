@@ -11,11 +11,6 @@ final class Javalin implements Framework {
     }
 
     @Override
-    public int since() {
-        return 2;
-    }
-
-    @Override
     public List<Hook> hooks() {
         Hook matches = new Matches();
         return List.of(matches, new Witness("io/javalin/http/*", "service").needs(matches));

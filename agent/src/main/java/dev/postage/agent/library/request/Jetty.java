@@ -9,12 +9,6 @@ final class Jetty implements Framework {
     private static final String CORE = "org/eclipse/jetty/server/internal/HttpChannelState";
     private static final String CHANNEL = "org/eclipse/jetty/server/HttpChannel";
 
-    private final RowsVersion rowsVersion;
-
-    Jetty(RowsVersion rowsVersion) {
-        this.rowsVersion = rowsVersion;
-    }
-
     @Override
     public String name() {
         return "Jetty";
@@ -28,7 +22,7 @@ final class Jetty implements Framework {
         Hook nestedDispatches = new Dispatches("*/nested/HttpChannel");
         Hook handles = new Handles();
         Hook completes = new Completes();
-        Hook matches = new Matches(rowsVersion.matchesOtherNames());
+        Hook matches = new Matches();
         return List.of(
                 coreHandles,
                 coreCompletes,
@@ -138,18 +132,14 @@ final class Jetty implements Framework {
     }
 
     private static final class Matches extends Hook {
-        private final boolean withOlderName;
-
-        /** @param withOlderName whether to watch the method that releases such as 9.4.46 have in its place */
-        Matches(boolean withOlderName) {
+        Matches() {
             super("*/servlet/ServletHandler", "getMatchedServlet");
-            this.withOlderName = withOlderName;
         }
 
         @Override
         public boolean matches(int access, String name, String descriptor, Set<String> annotations) {
-            return super.matches(access, name, descriptor, annotations)
-                    || (withOlderName && name.equals("getMappedServlet"));
+            // releases such as 9.4.46 have this method in its place
+            return super.matches(access, name, descriptor, annotations) || name.equals("getMappedServlet");
         }
 
         @Override

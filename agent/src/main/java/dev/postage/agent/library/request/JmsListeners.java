@@ -27,11 +27,6 @@ final class JmsListeners implements Framework {
     }
 
     @Override
-    public int since() {
-        return 2;
-    }
-
-    @Override
     public List<Hook> hooks() {
         return List.of(new Receives(), new PassesToAnnotated().required());
     }

@@ -11,12 +11,6 @@ final class KafkaConsumers implements Framework {
     /** The request of the first record. It owns the requests of all records, which marks them without keeping them alive. */
     private volatile Request first;
 
-    private final RowsVersion version;
-
-    KafkaConsumers(RowsVersion version) {
-        this.version = version;
-    }
-
     @Override
     public String name() {
         return "Kafka";
@@ -62,7 +56,7 @@ final class KafkaConsumers implements Framework {
 
         @Override
         public boolean appliesTo(String className, String superName) {
-            boolean inRoute = version.defersToFrameworks() && className.contains("org/apache/camel/");
+            boolean inRoute = className.contains("org/apache/camel/");
             return !Hooks.isJdk(className) && !MessageRelays.contains(className) && !inRoute;
         }
 
@@ -85,8 +79,8 @@ final class KafkaConsumers implements Framework {
             boolean free = current == Request.NONE
                     || continuesRecord(call)
                     || (current.isFinished() && call.ownerOf(Thread.currentThread()) == current);
-            boolean intercepts = call.method().endsWith(".onConsume")
-                    || (version.defersToFrameworks() && call.method().endsWith(".intercept"));
+            boolean intercepts =
+                    call.method().endsWith(".onConsume") || call.method().endsWith(".intercept");
             return free && !intercepts && call.announced() == null;
         }
 

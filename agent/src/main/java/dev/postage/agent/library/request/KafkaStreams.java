@@ -11,11 +11,6 @@ final class KafkaStreams implements Framework {
     }
 
     @Override
-    public int since() {
-        return 2;
-    }
-
-    @Override
     public List<Hook> hooks() {
         return List.of(new Processes().required());
     }

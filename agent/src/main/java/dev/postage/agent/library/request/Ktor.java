@@ -16,11 +16,6 @@ final class Ktor implements Framework {
     }
 
     @Override
-    public int since() {
-        return 2;
-    }
-
-    @Override
     public List<Hook> hooks() {
         Hook matches = new Matches();
         return List.of(

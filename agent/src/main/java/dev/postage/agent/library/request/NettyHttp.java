@@ -32,11 +32,6 @@ final class NettyHttp implements Framework {
     }
 
     @Override
-    public int since() {
-        return 2;
-    }
-
-    @Override
     public List<Hook> hooks() {
         Hook receives = new Receives();
         Hook responds = new Responds();

@@ -14,12 +14,6 @@ final class RabbitConsumers implements Framework {
     /** The names of rows, by channel and consumer tag. A channel holds on to a tag until its consumer is cancelled. */
     private final Map<Object, Map<Object, String>> rows = new WeakHashMap<>();
 
-    private final RowsVersion version;
-
-    RabbitConsumers(RowsVersion version) {
-        this.version = version;
-    }
-
     @Override
     public String name() {
         return "RabbitMQ";
@@ -96,7 +90,7 @@ final class RabbitConsumers implements Framework {
     }
 
     /** A container of Spring AMQP passes a message to its listener. Annotated methods have rows of their own. */
-    private final class InContainer extends Hook {
+    private static final class InContainer extends Hook {
         InContainer() {
             super(CONTAINER, "actualInvokeListener");
         }
@@ -104,11 +98,9 @@ final class RabbitConsumers implements Framework {
         @Override
         public void enter(Call call) {
             Object message = call.argument(1);
-            if (message instanceof List<?> batch) {
-                // later versions of the rows leave batches to SpringBatches
-                message = version.defersToFrameworks() ? null : batch.get(0);
-            }
-            if (!Members.hasField(Members.field(call.self(), "messageListener"), "handlerAdapter")
+            // batches are left to SpringBatches
+            if (!(message instanceof List)
+                    && !Members.hasField(Members.field(call.self(), "messageListener"), "handlerAdapter")
                     && Members.field(message, "messageProperties", "consumerQueue") instanceof String queue) {
                 call.begin(Request.Kind.LISTENER).route(rowName(queue), Request.SERVER);
             }

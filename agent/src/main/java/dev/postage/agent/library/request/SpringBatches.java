@@ -20,11 +20,6 @@ final class SpringBatches implements Framework {
     }
 
     @Override
-    public int since() {
-        return 2;
-    }
-
-    @Override
     public List<Hook> hooks() {
         return List.of(
                 new FromKafka().required(),

@@ -48,7 +48,6 @@ class HookMatchingTest {
     })
     void matchesTheRelocatedTypesOfParameters(String descriptor, boolean fits) {
         Hook hook = Callback.runs("io/netty/util/Task", "run(Lio/netty/channel/Channel;IL");
-        hook.includeCopies();
 
         assertThat(hook.matches(0, "run", descriptor, Set.of())).isEqualTo(fits);
     }
@@ -61,18 +60,17 @@ class HookMatchingTest {
         "io/ktor/server/routing/RoutingRoot, Ktor",
         "io/javalin/http/servlet/JavalinServletContext, Javalin"
     })
-    void leavesTheRowsOfOlderBaselinesAlone(String className, String framework) {
-        assertThat(frameworksIn(className, 2)).contains(framework);
-        assertThat(frameworksIn(className, 1)).doesNotContain(framework);
+    void findsTheFrameworkOfAClass(String className, String framework) {
+        assertThat(frameworksIn(className)).contains(framework);
     }
 
     @Test
     void aRelocatedKafkaClientDoesNotHandleItsOwnRecords() {
         String record = "shop/kafka/clients/consumer/ConsumerRecord";
 
-        assertThat(Libraries.mayHandle("shop/Orders", record, true)).isTrue();
-        assertThat(Libraries.mayHandle("shop/Orders", record, false)).isFalse();
-        assertThat(Libraries.mayHandle("shop/kafka/clients/consumer/internals/Fetch", record, true))
+        assertThat(Libraries.mayHandle("shop/Orders", record)).isTrue();
+
+        assertThat(Libraries.mayHandle("shop/kafka/clients/consumer/internals/Fetch", record))
                 .isFalse();
     }
 
@@ -101,7 +99,7 @@ class HookMatchingTest {
         "org/apache/kafka/clients/consumer/KafkaShareConsumer, poll"
     })
     void namesAHookedMethodThatAReleaseLacks(String className, String method) {
-        var unused = new Hooks(false, Hooks.ROWS_VERSION, check);
+        var unused = new Hooks(false, check);
 
         load(className, "renamed", "()V");
 
@@ -112,7 +110,7 @@ class HookMatchingTest {
     @ParameterizedTest
     @ValueSource(strings = {"shop/Orders", "reactor/core/publisher/Operators", "io/smallrye/mutiny/Uni"})
     void expectsNothingOfEveryClassOfAPackage(String className) {
-        var unused = new Hooks(false, Hooks.ROWS_VERSION, check);
+        var unused = new Hooks(false, check);
 
         load(className, "other", "()V");
 
@@ -137,8 +135,8 @@ class HookMatchingTest {
         assertThat(check.warnings()).isEmpty();
     }
 
-    private List<String> frameworksIn(String className, int version) {
-        Hooks hooks = new Hooks(false, version, check);
+    private List<String> frameworksIn(String className) {
+        Hooks hooks = new Hooks(false, check);
         return Arrays.stream(hooks.in(className, "java/lang/Object"))
                 .mapToObj(hooks::frameworkOf)
                 .toList();

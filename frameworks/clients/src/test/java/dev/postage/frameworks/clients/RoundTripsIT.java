@@ -46,17 +46,6 @@ class RoundTripsIT {
         assertEachRowHasItsOwn(shop(false).option("tree=on").counts(folder));
     }
 
-    @Test
-    void leavesThemWithTheEventLoopsForOlderBaselines() throws IOException, InterruptedException {
-        RawCounts counts = shop(true).option("rows=1").counts(folder);
-
-        assertThat(byRow(counts))
-                .containsKey("GET /sync")
-                .allSatisfy((row, trips) -> assertThat(trips).isZero());
-        // one read may answer several requests on the shared connection, but not on R2DBC's
-        assertThat(onEventLoops(counts)).isGreaterThan(4L * TIMES);
-    }
-
     private static void assertEachRowHasItsOwn(RawCounts counts) {
         Map<String, Long> rows = byRow(counts);
         assertThat(rows)

@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.frameworks.Clients;
 import dev.postage.frameworks.Row;
-import dev.postage.frameworks.ServiceRun;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.remoting.impl.netty.NettyAcceptor;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.ActiveMQServers;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,19 +50,6 @@ class JmsIT {
             int port = ((NettyAcceptor) broker.getRemotingService().getAcceptor("clients")).getActualPort();
             String url = "tcp://" + Clients.HOST + ":" + port;
             assertRows(versions.run(JmsShop.class, folder, ARTEMIS, url).rows(folder));
-        } finally {
-            broker.stop();
-        }
-    }
-
-    @Test
-    void givesOnlyAnnotatedMethodsRowsForOldBaselines() throws Exception {
-        var broker = new ClassicBroker();
-        try {
-            assertThat(new ServiceRun(JmsShop.class, CLASSIC, broker.url())
-                            .option("rows=1")
-                            .rows(folder))
-                    .containsOnlyKeys("polled", "onMessage", "wrapped");
         } finally {
             broker.stop();
         }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,14 +66,6 @@ class KafkaIT {
                         entry("batch", Row.batched(RECORDS, 4, 110)),
                         entry("Kafka queue", Row.batched(RECORDS, 4, 101)),
                         entry(SpringListeners.class.getName() + ".clean (failed)", Row.each(2, 1_110)));
-    }
-
-    @Test
-    void keepsTheRowsOfBatchesForOldBaselines() throws Exception {
-        assertThat(new ServiceRun(SpringListeners.class, broker.address())
-                        .option("rows=1")
-                        .rows(folder))
-                .contains(entry("batch", Row.each(RECORDS / 4, 440)), entry("Kafka queue", Row.each(RECORDS, 100)));
     }
 
     @ParameterizedTest
