@@ -16,6 +16,7 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.PlatformChange;
+import dev.postage.report.runs.TimeEstimate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -187,7 +188,11 @@ final class SuiteUpdate {
                         inJdk(test, phase),
                         Collections.emptySortedMap(),
                         Spread.none(total),
-                        limits));
+                        limits,
+                        TimeEstimate.pricesId(),
+                        List.of(),
+                        Optional.empty(),
+                        Set.of()));
         rewritten.add(Drift.digest(key, entries.get(key)));
         Optional<SavedSuite.Request> request = request(test, limits);
         test.details()

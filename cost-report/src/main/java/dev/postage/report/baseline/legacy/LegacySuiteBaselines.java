@@ -3,6 +3,7 @@ package dev.postage.report.baseline.legacy;
 import dev.postage.report.baseline.syntax.Escapes;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.LimitProfile;
+import dev.postage.report.cost.MetricId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +66,11 @@ final class LegacySuiteBaselines {
 
     private static Stream<String> entry(String name, Matcher runs) {
         String perRun = "/" + runs.group(2);
-        List<String> limits =
-                (runs.group(1).equals("first") ? LimitProfile.LEGACY_FIRST_RUN : LimitProfile.LEGACY).limits();
+        LimitProfile profile = runs.group(1).equals("first") ? LimitProfile.STRICT_FIRST_RUN : LimitProfile.STRICT;
+        List<String> limits = MetricId.standard().stream()
+                .map(metric -> metric.displayName() + "<="
+                        + profile.growth(metric.type()).orElseThrow())
+                .toList();
         return Stream.of(
                 "scenario " + name,
                 "  messages " + runs.group(2),
