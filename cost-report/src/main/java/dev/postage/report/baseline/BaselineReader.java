@@ -58,11 +58,13 @@ final class BaselineReader {
 
     /** @param file its name in error messages */
     static SortedMap<String, Recorded> read(String file, String text) throws BaselineFormatException {
-        return parse(
+        SortedMap<String, Recorded> entries = parse(
                 file,
                 text,
                 lines -> new BaselineReader(lines, line -> false),
                 reader -> reader.entries(BaselineReader::isFromThisVersion));
+        entries.replaceAll((scenario, entry) -> EntryMigration.of(entry));
+        return entries;
     }
 
     /** Like {@link #read(Path)}, for the file of a {@link SuiteBaseline}. */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * How much a metric may grow per message against a baseline, unless the user sets a limit on its growth. Each entry of a
- * baseline keeps the default limits of the day it was saved, so later defaults never change its verdict.
+ * baseline lists its own.
  *
  * @param metric what is limited
  * @param percent the allowed growth in percent of the baseline, at least 0

@@ -3,11 +3,11 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.TimeEstimate;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Creates the baseline entry for a newly measured cost. */
@@ -17,9 +17,7 @@ final class EntryFactory {
     static Recorded of(Cost cost) {
         boolean varies = cost.scenario().expectation() == Expectation.VARIES
                 && cost.repeats().size() > 1;
-        Fingerprint conditions = EntryRules.retains(cost.figures())
-                ? cost.runs().fingerprint().with(Map.of(EntryRules.WITHOUT_STALE, "true"))
-                : cost.runs().fingerprint();
+        Fingerprint conditions = cost.runs().fingerprint();
         return new Recorded(
                 cost.figures(),
                 Recorded.CoverageSize.of(cost.runs()),
@@ -27,14 +25,11 @@ final class EntryFactory {
                 cost.methods(),
                 cost.types(),
                 varies ? spreadOfRepeats(cost) : spreadOfJvms(cost),
-                cost.serviceRow()
-                        .map(row -> ServiceDefaults.of(row, cost))
-                        .orElseGet(() -> conditions.countsRequests()
-                                ? DefaultLimit.of(LimitProfile.ENDPOINT, cost.metrics())
-                                : DefaultLimit.current(cost.metrics())),
+                DefaultProfiles.limits(conditions, cost.metrics(), cost.spread()),
                 TimeEstimate.pricesId(),
                 cost.lines().recorded(),
-                cost.scaling());
+                cost.scaling(),
+                Set.of());
     }
 
     private static Spread spreadOfRepeats(Cost cost) {

@@ -8,6 +8,7 @@ import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -53,7 +54,8 @@ final class EntryReader {
                 settings.limits(),
                 work.prices(),
                 SourceLineFormat.read(own, columns, messages),
-                SizeLines.read(own, figures));
+                SizeLines.read(own, figures),
+                Set.of());
     }
 
     private Spread spread(Counts steady, MetricLines builtIn, WorkLine work) {

@@ -13,7 +13,6 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Tally;
@@ -39,7 +38,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
         if (before.messages() != after.messages()
                 || !sameConditions()
                 || !earlier.scaling().map(Scaling::sizes).equals(now.scaling().map(Scaling::sizes))
-                || earlier.fingerprint().entries().containsKey(Fingerprint.SAVED_BY)
+                || earlier.fingerprint().isFromOtherRelease(now.fingerprint())
                 || earlier.declaredToVary() != now.declaredToVary()) {
             return now;
         }
@@ -67,7 +66,8 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 now.defaultLimits(),
                 detailed.prices(),
                 same && sameLines(detailed.prices()) ? earlier.lines() : now.lines(),
-                same && CurveNoise.explains(earlier, now) ? earlier.scaling() : now.scaling());
+                same && CurveNoise.explains(earlier, now) ? earlier.scaling() : now.scaling(),
+                now.omissions());
     }
 
     /** An edit that costs nothing still changes the lines, or a later failure would be blamed on it. */
@@ -82,7 +82,7 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 .toList();
     }
 
-    /** Whether an entry of a fingerprint describes the program or the agent's release, which no comparison depends on. */
+    /** Whether an entry of a fingerprint describes the program or the agent's release, which never prevents a comparison. */
     static boolean isIncidental(String name) {
         return name.startsWith(Fingerprint.PROGRAM) || name.equals(Fingerprint.AGENT_VERSION);
     }
@@ -96,7 +96,6 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                         PlatformChange.PROGRAM_DIGEST,
                         PlatformChange.ARGUMENTS_DIGEST,
                         Libraries.VERSIONS,
-                        Operations.SPIN_CHECKED,
                         Observations.DATE,
                         Observations.JDK_CLASSES,
                         Observations.SOCKET_OPTIONS,

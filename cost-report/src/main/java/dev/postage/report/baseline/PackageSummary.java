@@ -7,7 +7,6 @@ import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Libraries;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Observations;
-import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
 import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.SourceNames;
@@ -50,10 +49,9 @@ final class PackageSummary {
             Observations.DATE,
             Observations.JDK_CLASSES,
             Observations.SOCKET_OPTIONS,
-            Observations.AWAITED_ANSWERS,
+            Observations.FOLLOWED_TASKS,
             Observations.TEST_INPUTS,
-            Observations.TEST_SHARED,
-            Operations.SPIN_CHECKED);
+            Observations.TEST_SHARED);
 
     private static final Owners STANDARD_OWNERS = Owners.standard();
 

@@ -3,7 +3,6 @@ package dev.postage.report.baseline;
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.cost.LimitProfile;
 import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
@@ -28,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.ToLongFunction;
 
@@ -48,6 +48,7 @@ import java.util.function.ToLongFunction;
  *     the spread always has this release's prices
  * @param lines the source lines of the program's own code; empty if they were not measured
  * @param scaling how the cost grows with the size of a message; empty without sizes. Files keep no methods or lines of a curve
+ * @param omissions what it leaves out of account; empty for a new measurement
  */
 public record Recorded(
         Figures figures,
@@ -59,14 +60,14 @@ public record Recorded(
         List<DefaultLimit> defaultLimits,
         String prices,
         List<RecordedLine> lines,
-        Optional<Scaling> scaling) {
+        Optional<Scaling> scaling,
+        Set<Omission> omissions) {
+
     /**
      * The estimate of time has clearly moved if the lower value is this many percent below the higher one. It is based
      * on an approximate instruction mix, so a change of a few percent is not significant.
      */
     public static final int CLEAR_TIME_PERCENT = NoiseThresholds.CLEAR_TIME_PERCENT;
-
-    private static final List<DefaultLimit> UNSTATED_LIMITS = DefaultLimit.parseAll(LimitProfile.LEGACY.limits());
 
     public Recorded {
         OwnCode own = OwnCode.of(fingerprint);
@@ -74,68 +75,7 @@ public record Recorded(
         types = Collections.unmodifiableSortedMap(PackageSummary.stableTypes(types, own, Allocation::plus));
         defaultLimits = defaultLimits.stream().sorted(DefaultLimit.ORDER).toList();
         lines = lines.stream().sorted(RecordedLine.ORDER).toList();
-    }
-
-    /**
-     * An entry without sizes.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Recorded(
-            Figures figures,
-            CoverageSize coverage,
-            Fingerprint fingerprint,
-            SortedMap<MethodKey, Counts> methods,
-            SortedMap<String, Allocation> types,
-            Spread spread,
-            List<DefaultLimit> defaultLimits,
-            String prices,
-            List<RecordedLine> lines) {
-        this(figures, coverage, fingerprint, methods, types, spread, defaultLimits, prices, lines, Optional.empty());
-    }
-
-    /** An entry whose methods have this release's prices. */
-    public Recorded(
-            Figures figures,
-            CoverageSize coverage,
-            Fingerprint fingerprint,
-            SortedMap<MethodKey, Counts> methods,
-            SortedMap<String, Allocation> types,
-            Spread spread,
-            List<DefaultLimit> defaultLimits) {
-        this(figures, coverage, fingerprint, methods, types, spread, defaultLimits, TimeEstimate.pricesId(), List.of());
-    }
-
-    /**
-     * An entry with the default limits of baselines that state none: 5 % more instructions, and no more objects.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Recorded(
-            Figures figures,
-            CoverageSize coverage,
-            Fingerprint fingerprint,
-            SortedMap<MethodKey, Counts> methods,
-            SortedMap<String, Allocation> types,
-            Spread spread) {
-        this(figures, coverage, fingerprint, methods, types, spread, UNSTATED_LIMITS);
-    }
-
-    /**
-     * Likewise, for a cost without a spread.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Recorded(
-            Figures figures,
-            CoverageSize coverage,
-            Fingerprint fingerprint,
-            SortedMap<MethodKey, Counts> methods,
-            SortedMap<String, Allocation> types) {
-        this(figures, coverage, fingerprint, methods, types, Spread.none(figures.steady()));
+        omissions = Set.copyOf(omissions);
     }
 
     /** The entry for a new measurement, with today's default limits. */
@@ -277,7 +217,8 @@ public record Recorded(
                 defaultLimits,
                 prices,
                 lines,
-                scaling);
+                scaling,
+                omissions);
     }
 
     /** This entry after a method was renamed: its source lines have the new name. */
@@ -288,7 +229,17 @@ public record Recorded(
                 .map(line -> line.method().equals(before) ? line.movedTo(after) : line)
                 .toList();
         return new Recorded(
-                figures, coverage, fingerprint, methods, types, spread, defaultLimits, prices, moved, scaling);
+                figures,
+                coverage,
+                fingerprint,
+                methods,
+                types,
+                spread,
+                defaultLimits,
+                prices,
+                moved,
+                scaling,
+                omissions);
     }
 
     /** This entry with an offset added to its steady totals and their spread, but not to any method. */
@@ -297,12 +248,23 @@ public record Recorded(
                 figures.messages(), figures.steady().plus(offset), figures.cold(), figures.run(), figures.metrics());
         Spread range = new Spread(spread.lowest().plus(offset), spread.highest().plus(offset), spread.jvms());
         return new Recorded(
-                shifted, coverage, fingerprint, methods, types, range, defaultLimits, prices, lines, scaling);
+                shifted,
+                coverage,
+                fingerprint,
+                methods,
+                types,
+                range,
+                defaultLimits,
+                prices,
+                lines,
+                scaling,
+                omissions);
     }
 
     /** This entry with other conditions. */
     public Recorded with(Fingerprint other) {
-        return new Recorded(figures, coverage, other, methods, types, spread, defaultLimits, prices, lines, scaling);
+        return new Recorded(
+                figures, coverage, other, methods, types, spread, defaultLimits, prices, lines, scaling, omissions);
     }
 
     /**
@@ -310,8 +272,7 @@ public record Recorded(
      *
      * @param classes classes counted in the largest run; files do not keep it, so it is 0 after reading
      * @param hidden hidden classes that ran uncounted
-     * @param excluded classes of the program left out on purpose; includes the agent's own if the fingerprint gives
-     *     its version as {@code unpackaged}
+     * @param excluded classes of the program left out on purpose
      * @param failed classes that could not be counted
      */
     public record CoverageSize(long classes, long hidden, long excluded, long failed) {

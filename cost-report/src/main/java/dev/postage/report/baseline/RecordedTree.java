@@ -21,16 +21,6 @@ public record RecordedTree(
         metrics = List.copyOf(metrics);
     }
 
-    /**
-     * A tree with only the standard metrics.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public RecordedTree(String scenario, long messages, String unit, String jdk, CallTree tree) {
-        this(scenario, messages, unit, jdk, tree, MetricId.standard());
-    }
-
     /** This tree without an estimate of time. */
     RecordedTree withoutTime() {
         return new RecordedTree(

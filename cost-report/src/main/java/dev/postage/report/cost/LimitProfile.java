@@ -180,7 +180,7 @@ public enum LimitProfile {
             bytes                    +25%+2000000
             """),
 
-    /** Keeps growth from going unmentioned, as in an old baseline or a metric without a default limit. */
+    /** Keeps growth from going unmentioned, as in a metric without a default limit. */
     NOTICE(PROGRAM, "a count that has tripled without breaking a limit; such growth is a notice", """
             instructions             +200%+10000
             objects                  +200%+100
@@ -195,17 +195,6 @@ public enum LimitProfile {
             native.calls             +200%+100
             bytes.copied             +200%+10000
             bytes.processed          +200%+10000
-            """),
-
-    /** Changing these would change old verdicts. */
-    LEGACY("a baseline from before default limits were saved", """
-            instructions             +5%
-            objects                  +0%
-            """),
-
-    /** Changing this would change old verdicts too. */
-    LEGACY_FIRST_RUN(LEGACY, "a test's first run in such a baseline", """
-            objects                  +5%
             """);
 
     private final Optional<LimitProfile> refines;

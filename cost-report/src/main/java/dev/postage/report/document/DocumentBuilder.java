@@ -15,7 +15,6 @@ import dev.postage.report.document.Certainty.Sameness;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.runs.ByteCheck;
 import dev.postage.report.runs.Libraries;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.verdict.Failed;
 import dev.postage.report.verdict.Judged;
@@ -170,14 +169,7 @@ final class DocumentBuilder {
     private Judgement.Earlier earlier(Baseline baseline) {
         Optional<Figures> figures = baseline.entry().map(Recorded::figures);
         return new Judgement.Earlier(
-                baseline.name(),
-                figures.map(Amounts::steady),
-                figures.map(Figures::cold),
-                judged.build(),
-                baseline.entry()
-                        .filter(entry -> Observations.dateWasCorrected(
-                                entry.fingerprint(), cost.runs().fingerprint()))
-                        .isPresent());
+                baseline.name(), figures.map(Amounts::steady), figures.map(Figures::cold), judged.build(), false);
     }
 
     private static Word word(Verdict verdict) {

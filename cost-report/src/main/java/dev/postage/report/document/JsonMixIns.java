@@ -263,6 +263,7 @@ final class JsonMixIns {
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
     @JsonSubTypes({
         @JsonSubTypes.Type(name = "other-fingerprint", value = Obstacle.OtherFingerprint.class),
+        @JsonSubTypes.Type(name = "outdated-baseline", value = Obstacle.OutdatedBaseline.class),
         @JsonSubTypes.Type(name = "failed-classes", value = Obstacle.FailedClasses.class),
         @JsonSubTypes.Type(name = "lower-coverage", value = Obstacle.LowerCoverage.class),
         @JsonSubTypes.Type(name = "other-unit", value = Obstacle.OtherUnit.class),

@@ -2,6 +2,7 @@ package dev.postage.report.measure;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.runs.NoiseThresholds;
 import dev.postage.report.runs.Run;
@@ -71,7 +72,8 @@ record RetryUntilDecided(
     }
 
     private boolean spins(RunSet all) {
-        return Spinning.in(all.made()).isPresent() && !Spinning.isTolerated(judge.apply(all));
+        return Spinning.in(all.made()).isPresent()
+                && judge.apply(all).cost().scenario().expectation() != Expectation.VARIES;
     }
 
     /** The JVMs that recorded the baseline take the place of a second one. */

@@ -1,6 +1,7 @@
 package dev.postage.report.measure;
 
 import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.OutlierFilter;
 import dev.postage.report.cost.Owners;
@@ -103,7 +104,7 @@ record ScenarioMeasurement(
                         .toList())
                 .map(Spinning::reason);
         String name = planned.scenario().name();
-        if (reason.isPresent() && Spinning.isTolerated(judged(measurements, SizeCosts.NONE))) {
+        if (reason.isPresent() && planned.scenario().expectation() == Expectation.VARIES) {
             listener.warning(name + " has unreliable counts, because " + reason.get());
             return Optional.empty();
         }

@@ -64,7 +64,7 @@ record ServiceMeasurement(RunnerFactory runners, Cleanup call, ScenarioPlan plan
             throws InterruptedException {
         try {
             Counted first = count(request.series().deliveries(), plan.sizes(), load().rules());
-            RowRules same = load().rules().fixedTo(first.largest().rows());
+            RowRules same = RowRules.fixedTo(first.largest().rows());
             List<ServiceRuns> jvms = new ArrayList<>(List.of(first.largest()));
             while (jvms.size() < request.series().measurements()) {
                 jvms.add(count(request.series().deliveries(), Sizes.NONE, same).largest());

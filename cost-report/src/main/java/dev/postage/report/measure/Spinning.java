@@ -1,8 +1,5 @@
 package dev.postage.report.measure;
 
-import dev.postage.report.baseline.Baseline;
-import dev.postage.report.baseline.EntryRules;
-import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.runs.Counts;
@@ -12,7 +9,6 @@ import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.ThreadFilter;
-import dev.postage.report.verdict.Judged;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,15 +47,6 @@ public final class Spinning {
 
     static String reason(MethodKey loop) {
         return REASON + ", in " + loop.qualifiedName();
-    }
-
-    /** Whether a benchmark is judged even if it spins: the user expects it to vary, or its baseline allows for that. */
-    static boolean isTolerated(Judged judged) {
-        return judged.cost().scenario().expectation() == Expectation.VARIES
-                || judged.baseline()
-                        .flatMap(Baseline::entry)
-                        .filter(entry -> EntryRules.of(entry).allowsSpinning())
-                        .isPresent();
     }
 
     /** The method that spins in these runs of one scenario; empty unless that is a benchmark. */

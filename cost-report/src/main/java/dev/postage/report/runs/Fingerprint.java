@@ -35,8 +35,7 @@ public record Fingerprint(SortedMap<String, String> entries) {
     public static final String PACKAGES = PROGRAM + "packages";
 
     /**
-     * Name of the entry that marks a baseline's scenario as declared to vary and recorded with its spread. Baselines of earlier
-     * releases never have it.
+     * Name of the entry that marks a baseline's scenario as declared to vary and recorded with its spread.
      */
     public static final String EXPECT = PROGRAM + "expect";
 
@@ -52,9 +51,7 @@ public record Fingerprint(SortedMap<String, String> entries) {
     /** Name of the entry that describes the program's standard input. */
     public static final String STANDARD_INPUT = INPUT + "standard";
 
-    /**
-     * Name of the entry for the agent's version. It does not prevent a comparison by itself; see {@link EarlierAgent}.
-     */
+    /** Name of the entry for the agent's version. It does not prevent a comparison by itself. */
     public static final String AGENT_VERSION = "agent.version";
 
     /** Name of the entry that marks a scenario that was converted from an older version of the baseline format. */
@@ -160,7 +157,7 @@ public record Fingerprint(SortedMap<String, String> entries) {
      * without any. A hidden value matches every value.
      */
     public List<Difference> obstaclesTo(Fingerprint later) {
-        return differencesTo(LegacyForkOptions.align(this, later)).stream()
+        return differencesTo(later).stream()
                 .filter(Difference::preventsComparison)
                 .toList();
     }
@@ -180,9 +177,6 @@ public record Fingerprint(SortedMap<String, String> entries) {
 
         private boolean preventsComparison() {
             if (before.isPresent() && now.isPresent() && Redaction.match(name, before.get(), now.get())) {
-                return false;
-            }
-            if (name.equals(INSIDE) && before.equals(now.map(methods -> methods + EarlierAgent.FOLLOWING))) {
                 return false;
             }
             boolean both = before.isPresent() && (now.isPresent() || name.startsWith(INPUT));

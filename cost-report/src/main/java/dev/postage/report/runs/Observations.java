@@ -3,7 +3,6 @@ package dev.postage.report.runs;
 import dev.postage.agent.counts.ReadPath;
 import dev.postage.agent.counts.RepeatedCall;
 import dev.postage.agent.counts.UncountedCode;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -69,9 +68,6 @@ public final class Observations {
      */
     public static final String SOCKET_OPTIONS = Fingerprint.PROGRAM + "socketOptions";
 
-    /** Whether requests had {@link AwaitedAnswers}. Absent in older files, and unless a scenario counts requests. */
-    public static final String AWAITED_ANSWERS = Fingerprint.PROGRAM + "awaitedAnswers";
-
     private static final Set<String> NAMES = Set.of(
             SOCKET_OPTIONS,
             DATE,
@@ -81,7 +77,6 @@ public final class Observations {
             PENDING_TASKS,
             FOLLOWED_TASKS,
             LIBRARY_WARNINGS,
-            AWAITED_ANSWERS,
             UncountedCode.IN_BACKGROUND,
             UncountedCode.PASSES,
             RepeatedCall.ENTRY,
@@ -92,18 +87,5 @@ public final class Observations {
     /** Whether the entry with this name is one of these. */
     public static boolean isOne(String name) {
         return NAMES.contains(name);
-    }
-
-    /**
-     * Whether a baseline comes from a release of Postage that gave every program the fixed date, and the program now reads the
-     * real one. Its numbers may then have moved although its code has not changed.
-     */
-    public static boolean dateWasCorrected(Fingerprint baseline, Fingerprint now) {
-        return "work".equals(baseline.entries().get(Fingerprint.CLOCK))
-                && !baseline.entries().containsKey(DATE)
-                && now.entries().containsKey(Fingerprint.CLOCK)
-                && Optional.ofNullable(now.entries().get(DATE))
-                        .filter(date -> date.startsWith(REAL))
-                        .isPresent();
     }
 }

@@ -5,9 +5,6 @@ public final class Operations {
     /** Name of the fingerprint's entry for the operations in each delivery. Only a benchmark has it. */
     public static final String PER_DELIVERY = "counted.operations";
 
-    /** Name of the entry that marks a benchmark as checked for spinning. The baselines of earlier releases lack it. */
-    public static final String SPIN_CHECKED = Fingerprint.PROGRAM + "spinChecked";
-
     private Operations() {}
 
     /** The number of messages in each delivery, at least 1. */

@@ -3,7 +3,6 @@ package dev.postage.report.runs;
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,27 +66,6 @@ public final class RetainedMemory {
                         new RetainedMemory(smaller.get(Math.min(i, smaller.size() - 1)), larger.get(i), runs.further()))
                 .map(retained -> new Counts(0, 0, 0, retained.values))
                 .toList();
-    }
-
-    /** What stale entries of weak maps would add to the retained metrics over {@link RunSet#messages()}. */
-    public static Counts ofStaleEntries(RunSet runs) {
-        if (labels(runs).isEmpty()) {
-            return Counts.ZERO;
-        }
-        RetainedMemory memory = new RetainedMemory(runs.lower(), runs.upper(), Optional.empty());
-        Size stale = memory.stale.retained(true);
-        long tables = WEAK_TABLES.stream()
-                .filter(memory::isEnlargedByStale)
-                .mapToLong(type -> memory.growth(type).retained(true).bytes())
-                .sum();
-        return memory.stale.addsObjects()
-                ? new Counts(
-                        0,
-                        0,
-                        0,
-                        new TreeMap<>(
-                                Map.of(LiveMemory.OBJECTS, stale.objects(), LiveMemory.BYTES, stale.bytes() + tables)))
-                : Counts.ZERO;
     }
 
     private static Size stale(Run run) {

@@ -2,7 +2,6 @@ package dev.postage.report.runs;
 
 import dev.postage.agent.counts.HandlerRow;
 import dev.postage.agent.counts.ServiceCounts;
-import dev.postage.agent.library.request.Hooks;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -11,16 +10,12 @@ import java.util.stream.Stream;
 /**
  * Decides which rows a service under load gets.
  *
- * @param version that of the agent's rules, from 1 to {@link Hooks#ROWS_VERSION}
  * @param saved the names of the rows in the baseline, with the total; empty without one
  */
-public record RowRules(int version, Set<String> saved) {
-
-    /** Name of the fingerprint's entry for the version. Baselines of version 1 may lack it. */
-    public static final String VERSION_ENTRY = "service.rows";
+public record RowRules(Set<String> saved) {
 
     /** The rules of a measurement without a baseline. */
-    public static final RowRules CURRENT = new RowRules(Hooks.ROWS_VERSION, Set.of());
+    public static final RowRules CURRENT = new RowRules(Set.of());
 
     /** A load may spread its messages over this many handlers. */
     private static final int MOST_MESSAGES_PER_CALL = 4;
@@ -29,16 +24,9 @@ public record RowRules(int version, Set<String> saved) {
         saved = Set.copyOf(saved);
     }
 
-    /** The rules under which a baseline with these conditions and rows was measured. */
-    public static RowRules of(Fingerprint baseline, Set<String> rows) {
-        String saved = baseline.entries().getOrDefault(VERSION_ENTRY, "1");
-        return new RowRules(saved.matches("[12]") ? Integer.parseInt(saved) : Hooks.ROWS_VERSION, rows);
-    }
-
     /** The rules for further JVMs of a measurement, whose first JVM has shown these endpoints and handlers. */
-    public RowRules fixedTo(List<String> rows) {
+    public static RowRules fixedTo(List<String> rows) {
         return new RowRules(
-                version,
                 Stream.concat(rows.stream(), Stream.of(ServiceRow.TOTAL)).collect(Collectors.toSet()));
     }
 

@@ -1,6 +1,5 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.baseline.EntryRules;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Cost;
@@ -17,7 +16,6 @@ import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Operations;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Keeps counts that vary from failing by chance. Each side has only a few JVMs, so even for the same code one side's range often reaches beyond the
@@ -38,14 +36,14 @@ final class ChanceGrowth {
 
     /**
      * Waives a benchmark's default limit on a count that was erratic in the baseline, unless the growth is far beyond that variation.
-     * Older baselines allow that for any benchmark, and newer ones only for the JDK's work in blocking.
+     * Only the JDK's work in blocking may have grown.
      */
     static LimitCheck waivedIfErratic(LimitCheck check, Recorded before, Cost cost) {
         MetricId limited = check.limit().measure().id();
         // the estimate follows the instructions, and the other built-in metrics allow for their own spread
         Measure measure = Measure.steady(limited.type().isTime() ? Metric.INSTRUCTIONS : limited);
         long width = before.spread().width(measure.id());
-        boolean erratic = (EntryRules.of(before).allowsSpinning() || onlyBlocksMore(before, cost))
+        boolean erratic = onlyBlocksMore(before, cost)
                 && !measure.id().type().isBuiltIn()
                 && width > before.figures().amount(measure).difference() / ERRATIC_DIVISOR
                 && cost.lowest(measure).difference() <= before.highest(measure).difference() + ERRATIC_SPREADS * width;
@@ -69,10 +67,7 @@ final class ChanceGrowth {
                 .sum();
     }
 
-    /**
-     * Like {@link #waived}, if tasks are followed to other threads, or the baseline has recorded work there. Earlier
-     * releases recorded none, so their verdicts stand.
-     */
+    /** Like {@link #waived}, if tasks are followed to other threads, or the baseline has recorded work there. */
     static Judged waivedIfRacing(Judged judged) {
         boolean followsTasks = judged.cost().runs().fingerprint().entries().containsKey(Observations.FOLLOWED_TASKS);
         boolean races = judged.comparable()
@@ -91,9 +86,8 @@ final class ChanceGrowth {
                 .filter(check -> check.outcome() == LimitCheck.Outcome.BROKEN || check.undecided())
                 .toList();
         boolean explained = !open.isEmpty()
+                && judged.verdict().obstacles().isEmpty()
                 && judged.comparable()
-                        .filter(before -> ComparabilityCheck.between(Optional.of(before), judged.cost(), limits(judged))
-                                .isEmpty())
                         .filter(before -> open.stream().allMatch(check -> isChance(check, before, judged.cost())))
                         .isPresent();
         if (!explained) {
@@ -106,10 +100,6 @@ final class ChanceGrowth {
                 .toList();
         return new Judged(
                 judged.cost(), judged.baseline(), judged.build(), checks, judged.replaced(), new Verdict.Pass());
-    }
-
-    private static List<Limit> limits(Judged judged) {
-        return judged.checks().stream().map(LimitCheck::limit).toList();
     }
 
     private static boolean isChance(LimitCheck check, Recorded before, Cost cost) {

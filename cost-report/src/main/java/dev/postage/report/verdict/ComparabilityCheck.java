@@ -4,22 +4,16 @@ import static dev.postage.report.runs.NoiseThresholds.SHUTDOWN_WORK_DIVISOR;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.baseline.Recorded.CoverageSize;
-import dev.postage.report.baseline.legacy.LegacyBaselines;
-import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
-import dev.postage.report.cost.Measure;
-import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.size.Scaling;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
-import dev.postage.report.runs.EarlierAgent;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.PlatformChange;
-import dev.postage.report.runs.ThreadFilter;
 import dev.postage.report.runs.UncountedReach;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Verdict.Obstacle.LowerCoverage;
@@ -27,7 +21,6 @@ import dev.postage.report.verdict.Verdict.Obstacle.LowerCoverage.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Finds the reasons why a cost must not be compared with its baseline or its limits. */
@@ -45,22 +38,12 @@ final class ComparabilityCheck {
         if (absolute && unit != Unit.INSTRUCTIONS) {
             obstacles.add(new Verdict.Obstacle.OtherUnit(unit));
         }
-        recorded.filter(before -> !before.figures().metrics().contains(BackgroundCost.METRIC))
-                .flatMap(before -> otherThreads(before, cost))
-                .ifPresent(obstacles::add);
         laterWork(cost).ifPresent(obstacles::add);
         String stored = cost.runs().fingerprint().entries().get(Observations.STORED);
         if (stored != null) {
             obstacles.add(new Verdict.Obstacle.StoredState(stored));
         }
         recorded.ifPresent(before -> addDifferences(before, cost, obstacles));
-        if (recorded.isPresent()
-                && obstacles.stream().allMatch(Verdict.Obstacle::ofAPart)
-                && countsMore(recorded.get(), cost, limits)) {
-            // saving again is all that there is to say
-            obstacles.removeIf(Verdict.Obstacle.OtherThreads.class::isInstance);
-            obstacles.add(otherAgent(recorded.get().fingerprint(), cost.runs().fingerprint()));
-        }
         limits.stream()
                 .flatMap(limit ->
                         unmeasured(limit, recorded, cost)
@@ -69,61 +52,6 @@ final class ComparabilityCheck {
                 .distinct()
                 .forEach(obstacles::add);
         return List.copyOf(obstacles);
-    }
-
-    /** Whether the baseline's agent left out tasks, or work that now makes the same program break a limit. */
-    private static boolean countsMore(Recorded before, Cost cost, List<Limit> limits) {
-        Fingerprint then = before.fingerprint();
-        Fingerprint now = cost.runs().fingerprint();
-        if (EarlierAgent.missedTasks(then, now)) {
-            return true;
-        }
-        if (!EarlierAgent.saved(then, now)
-                || !new PlatformChange(then, now).hasSameProgram()
-                || PlatformChange.between(then, now).isPresent()) {
-            return false;
-        }
-        List<MetricId> shared = cost.figures().metricsSharedWith(before.figures());
-        return limits.stream()
-                .filter(limit ->
-                        limit.needsBaseline() && shared.contains(limit.measure().id()))
-                .map(limit -> LimitChecker.check(limit, cost, Optional.of(before), Optional.empty()))
-                .anyMatch(check -> check.outcome() == LimitCheck.Outcome.BROKEN);
-    }
-
-    /** The class path of a test has Postage's own jar, so its digest also changes with each release. */
-    private static boolean hasChanged(Recorded before, Cost cost) {
-        if (before.fingerprint().entries().containsKey(Observations.TEST_INPUTS)) {
-            return before.movedTo(Recorded.of(cost), Measure.steady(Metric.INSTRUCTIONS)) != 0;
-        }
-        return !new PlatformChange(before.fingerprint(), cost.runs().fingerprint()).hasSameProgram();
-    }
-
-    private static Verdict.Obstacle otherAgent(Fingerprint then, Fingerprint now) {
-        return new Verdict.Obstacle.OtherFingerprint(then.differencesTo(now).stream()
-                .filter(difference -> difference.name().equals(Fingerprint.AGENT_VERSION))
-                .toList());
-    }
-
-    /** Finds busy threads that the user has not left out. An older baseline cannot tell whether work has moved there. */
-    private static Optional<Verdict.Obstacle> otherThreads(Recorded before, Cost cost) {
-        Fingerprint conditions = cost.runs().fingerprint();
-        boolean changedInside = conditions.entries().containsKey(Fingerprint.INSIDE) && hasChanged(before, cost);
-        if (!changedInside
-                && !Fingerprint.DELIVERING.equals(conditions.entries().get(Fingerprint.THREADS))) {
-            return Optional.empty();
-        }
-        SortedMap<String, Counts> pools = cost.busyOthers();
-        if (pools.isEmpty()) {
-            return Optional.empty();
-        }
-        List<String> delivering = cost.runs().upper().threads().entrySet().stream()
-                .filter(thread -> thread.getValue().included())
-                .map(thread -> ThreadFilter.pool(thread.getKey()))
-                .distinct()
-                .toList();
-        return Optional.of(
-                new Verdict.Obstacle.OtherThreads(pools, cost.figures().messages(), delivering));
     }
 
     /** Finds work after the last message that is too large to be an ordinary shutdown. */
@@ -164,9 +92,8 @@ final class ComparabilityCheck {
         CoverageSize then = before.coverage();
         CoverageSize now = CoverageSize.of(cost.runs());
         // hidden classes from before the agent's start are not compared: it regenerates those that a program can reach
-        long excluded = LegacyBaselines.excludedProgramClasses(then.excluded(), before.fingerprint());
-        if (now.excluded() > excluded) {
-            obstacles.add(new LowerCoverage(Kind.EXCLUDED, excluded, now.excluded()));
+        if (now.excluded() > then.excluded()) {
+            obstacles.add(new LowerCoverage(Kind.EXCLUDED, then.excluded(), now.excluded()));
         }
         long messages = cost.figures().messages();
         if (messages != before.figures().messages()) {

@@ -1,7 +1,6 @@
 package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.DefaultLimit;
-import dev.postage.report.baseline.EntryRules;
 import dev.postage.report.baseline.PooledLocks;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Amount;
@@ -79,7 +78,6 @@ final class DefaultLimits {
                 && check.limit().origin() instanceof Origin.BuiltIn
                 && check.limit().measure().id() == Metric.INSTRUCTIONS
                 && check.actual().compareTo(before.figures().steady(Metric.INSTRUCTIONS)) > 0
-                && EntryRules.of(before).weighsTime()
                 && cost.figures().metricsSharedWith(before.figures()).contains(time)
                 && before.movedTo(Recorded.of(cost), Measure.steady(time)) < 0;
         return waived ? Waiver.FASTER.applyTo(check, String.valueOf(Recorded.CLEAR_TIME_PERCENT)) : check;

@@ -2,8 +2,10 @@ package dev.postage.report.verdict;
 
 import dev.postage.report.baseline.Baseline;
 import dev.postage.report.baseline.BaselineFile;
+import dev.postage.report.baseline.Omission;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
+import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,7 +73,10 @@ public final class Judge {
                 .map(ScenarioResult::scenario)
                 .toList();
         return baseline.stream()
-                .flatMap(file -> file.serviceRows().stream())
+                .flatMap(file -> file.scenarios().values().stream())
+                // such a row may only have another name now
+                .filter(entry -> !entry.omissions().contains(Omission.HANDLERS))
+                .flatMap(entry -> ServiceRow.of(entry.fingerprint()).stream())
                 .filter(row -> measured.contains(row.service()) && !row.isFailed() && !names.contains(row.scenario()))
                 .map(
                         row -> new Failed(
@@ -102,13 +107,11 @@ public final class Judge {
         Optional<Recorded> before = known.flatMap(Baseline::entry);
         Cost whole =
                 before.map(recorded -> MatchingWindow.of(measured, recorded)).orElse(measured);
-        LegacyPricing pricing = LegacyPricing.of(before, whole);
-
-        ScenarioLimits limits = ScenarioLimits.of(pricing.removedFrom(whole), known, configured, commandLine);
-        VerdictChoice findings = limits.check(whole);
+        ScenarioLimits limits = ScenarioLimits.of(whole, known, configured, commandLine);
+        VerdictChoice findings = limits.check();
         return ChanceGrowth.waivedIfRacing(new Judged(
                 whole,
-                known.map(pricing::addedTo),
+                known,
                 findings.build(),
                 limits.withUnchecked(findings),
                 limits.chosen().replaced(),

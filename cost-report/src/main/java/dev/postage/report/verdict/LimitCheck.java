@@ -23,26 +23,10 @@ public record LimitCheck(
         Outcome outcome,
         Optional<String> waiver,
         Optional<Classes> classes) {
-    /**
-     * A check of an amount.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public LimitCheck(
-            Limit limit,
-            Amount actual,
-            Optional<Amount> before,
-            Optional<Allowance> allowed,
-            Outcome outcome,
-            Optional<String> waiver) {
-        this(limit, actual, before, allowed, outcome, waiver, Optional.empty());
-    }
-
     /** A check whose limit is not waived. */
     public LimitCheck(
             Limit limit, Amount actual, Optional<Amount> before, Optional<Allowance> allowed, Outcome outcome) {
-        this(limit, actual, before, allowed, outcome, Optional.empty());
+        this(limit, actual, before, allowed, outcome, Optional.empty(), Optional.empty());
     }
 
     /**

@@ -11,7 +11,6 @@ import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Phase;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import java.util.Optional;
 
@@ -43,12 +42,6 @@ final class LimitChecker {
         Bound.Growth growth = (Bound.Growth) limit.bound();
         if (comparable.isEmpty()) {
             return new LimitCheck(limit, actual, before, Optional.empty(), Outcome.UNCHECKED);
-        }
-        if (measure.phase() != Phase.STEADY
-                && Observations.dateWasCorrected(
-                        comparable.get().fingerprint(), cost.runs().fingerprint())) {
-            // a change in Postage may have moved these
-            return unchecked(limit, cost, comparable.get());
         }
         Allowance allowed = Allowance.of(growth, comparable.get().highest(measure))
                 .wider(releaseDrift(measure, comparable.get(), cost));

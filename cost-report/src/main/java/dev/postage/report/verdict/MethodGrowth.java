@@ -14,16 +14,6 @@ import java.util.Optional;
  */
 public record MethodGrowth(MethodKey method, Counts before, Counts now, Optional<MethodKey> earlier) {
 
-    /**
-     * A method that has not been renamed.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public MethodGrowth(MethodKey method, Counts before, Counts now) {
-        this(method, before, now, Optional.empty());
-    }
-
     /** How much more it costs, over all messages; individual metrics may be negative. */
     public Counts more() {
         return now.minus(before);

@@ -5,7 +5,9 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.BackgroundCost;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.runs.ServiceRow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,19 +31,32 @@ record ScenarioLimits(
         return new ScenarioLimits(cost, known, defaults, apply, chosen);
     }
 
-    /** @param whole the cost at today's prices */
-    VerdictChoice check(Cost whole) {
+    VerdictChoice check() {
         Optional<Recorded> before = known.flatMap(Baseline::entry);
-        List<Verdict.Obstacle> obstacles = ComparabilityCheck.between(before, cost, chosen.applied());
+        List<Verdict.Obstacle> obstacles = new ArrayList<>(ComparabilityCheck.between(before, cost, chosen.applied()));
         Optional<Recorded> saved = before.filter(any -> obstacles.stream().allMatch(Verdict.Obstacle::ofAPart));
-        Optional<ScenarioOnPlatform> platform = saved.flatMap(recorded -> ScenarioOnPlatform.of(recorded, whole));
+        Optional<ScenarioOnPlatform> platform = saved.flatMap(recorded -> ScenarioOnPlatform.of(recorded, cost));
         Optional<Recorded> comparable =
                 platform.map(ScenarioOnPlatform::baseline).or(() -> saved);
         List<LimitCheck> stated = stated(comparable, platform.map(ScenarioOnPlatform::share));
         List<LimitCheck> checks = withDefaults && comparable.isPresent()
                 ? ComplexityLimits.withDefaults(stated, comparable.get(), cost)
                 : stated;
+        List<Measure> unknown = saved.isPresent() ? UnknownValues.of(saved.get(), cost, checks) : List.of();
+        if (!unknown.isEmpty()) {
+            obstacles.add(new Verdict.Obstacle.OutdatedBaseline(unknown));
+            checks = checks.stream()
+                    .map(check -> uncheckedIfAmong(unknown, check))
+                    .toList();
+        }
         return new VerdictChoice(cost, known, comparable, platform.map(ScenarioOnPlatform::build), checks, obstacles);
+    }
+
+    private LimitCheck uncheckedIfAmong(List<Measure> unknown, LimitCheck check) {
+        Limit limit = check.limit();
+        return limit.needsBaseline() && unknown.contains(limit.measure())
+                ? LimitChecker.check(limit, cost, Optional.empty(), Optional.empty())
+                : check;
     }
 
     /** The checks that were made, followed by the default limits that did not apply. */

@@ -184,7 +184,8 @@ public final class ScenarioOnPlatform {
                 before.defaultLimits(),
                 before.prices(),
                 share.lines(),
-                before.scaling());
+                before.scaling(),
+                before.omissions());
     }
 
     OtherBuild build() {

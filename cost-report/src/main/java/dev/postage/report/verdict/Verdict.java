@@ -4,6 +4,7 @@ import dev.postage.report.baseline.Baseline;
 import dev.postage.report.cost.BlockedTime;
 import dev.postage.report.cost.Exactness;
 import dev.postage.report.cost.Linearity;
+import dev.postage.report.cost.Measure;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Coverage;
@@ -107,6 +108,7 @@ public sealed interface Verdict {
         /** Whether part of the cost can still be compared, so that a limit broken by that part counts as broken. */
         default boolean ofAPart() {
             return this instanceof OtherThreads
+                    || this instanceof OutdatedBaseline
                     || this instanceof LaterWork
                     || this instanceof UnmeasuredMetric
                     || this instanceof LowerCoverage;
@@ -120,6 +122,17 @@ public sealed interface Verdict {
         record OtherFingerprint(List<Fingerprint.Difference> differences) implements Obstacle {
             public OtherFingerprint {
                 differences = List.copyOf(differences);
+            }
+        }
+
+        /**
+         * Another release of Postage saved the baseline, and did not measure some values as this one does.
+         *
+         * @param measures those whose growth cannot be checked, at least one
+         */
+        record OutdatedBaseline(List<Measure> measures) implements Obstacle {
+            public OutdatedBaseline {
+                measures = List.copyOf(measures);
             }
         }
 
@@ -161,7 +174,7 @@ public sealed interface Verdict {
 
         /**
          * Threads that handle no deliveries also do work for each message, the user has not chosen which threads to count,
-         * and the baseline is too old to have a figure for them.
+         * and the baseline has no figure for them. Only stored results have this.
          *
          * @param pools their work over all messages, by thread name with {@code #} for numbers
          * @param messages the number of messages, at least 1

@@ -11,7 +11,6 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.PlatformChange;
 import java.util.List;
 import java.util.Optional;
 
@@ -92,8 +91,7 @@ record VerdictChoice(
             return otherConditions(before.obstaclesTo(cost.runs().fingerprint()));
         }
         if (cost.scenario().expectation() == Expectation.VARIES
-                && !comparable.get().declaredToVary()
-                && before.entries().containsKey(PlatformChange.SYSTEM)) {
+                && !comparable.get().declaredToVary()) {
             return otherConditions(
                     List.of(new Fingerprint.Difference("expect", Optional.empty(), Optional.of("varies"))));
         }

@@ -10,12 +10,15 @@ import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.TimeEstimate;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -109,7 +112,17 @@ final class BaselineRoundTripTest {
                 Arbitraries.maps(words(0, 10), allocations()).ofMaxSize(5).map(TreeMap::new);
         return Combinators.combine(figures(metrics), coverage, fingerprint, methods, types, limits(metrics))
                 .as((figures, size, conditions, byMethod, byType, limits) -> new Recorded(
-                        figures, size, conditions, byMethod, byType, Spread.none(figures.steady()), limits));
+                        figures,
+                        size,
+                        conditions,
+                        byMethod,
+                        byType,
+                        Spread.none(figures.steady()),
+                        limits,
+                        TimeEstimate.pricesId(),
+                        List.of(),
+                        Optional.empty(),
+                        Set.of()));
     }
 
     private static Arbitrary<List<DefaultLimit>> limits(List<MetricId> metrics) {

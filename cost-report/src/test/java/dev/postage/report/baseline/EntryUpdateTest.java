@@ -45,7 +45,6 @@ final class EntryUpdateTest {
     @Test
     void theSameCostLeavesTheFileAsItIs() throws Exception {
         SampleProgram elsewhere = program(10)
-                .fingerprint("agent.version", "0.2.0")
                 .fingerprint("program.at.folder", "5fd80d32d285")
                 .fingerprint("program.classPath", "2")
                 // each JVM starts a little differently

@@ -17,6 +17,7 @@ import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.sample.Estimated;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -90,8 +92,8 @@ final class OldVersionsTest {
 
     @ParameterizedTest
     @MethodSource("files")
-    void allowsFivePercentMoreInstructionsNoMoreObjectsAndAnyBytes(String name) throws Exception {
-        assertOldVerdicts(new Baselines(SAVED).read(name));
+    void hasTodaysDefaultLimits(String name) throws Exception {
+        assertDefaultLimits(new Baselines(SAVED).read(name));
     }
 
     @ParameterizedTest
@@ -108,7 +110,11 @@ final class OldVersionsTest {
                 fresh.methods(),
                 fresh.types(),
                 fresh.spread(),
-                DefaultLimit.parseAll(List.of("instructions<=+1%", "objects<=+0%", "bytes<=+0%")));
+                DefaultLimit.parseAll(List.of("instructions<=+1%", "objects<=+0%", "bytes<=+0%")),
+                TimeEstimate.pricesId(),
+                List.of(),
+                Optional.empty(),
+                Set.of());
 
         Path file = baselines.write(new BaselineFile(name, true, new TreeMap<>(Map.of("new", stricter))).keeping(old));
 
@@ -117,7 +123,7 @@ final class OldVersionsTest {
         assertThat(file).content().contains("\nbaseline-version 4\n");
         assertThat(saved.remove("new").defaultLimits()).isEqualTo(stricter.defaultLimits());
         assertThat(saved).isEqualTo(old.scenarios());
-        assertOldVerdicts(new BaselineFile(name, true, saved));
+        assertDefaultLimits(new BaselineFile(name, true, saved));
     }
 
     @Test
@@ -148,10 +154,11 @@ final class OldVersionsTest {
                 .verdict();
     }
 
-    private static void assertOldVerdicts(BaselineFile file) throws RunException {
+    private static void assertDefaultLimits(BaselineFile file) throws RunException {
         // objects vary by one in the file of version 2, which is tolerated once more
         int moreObjects = file.name().equals("version-2") ? 2 : 1;
-        assertThat(verdict(file, 104, 0, 1_000)).isInstanceOf(Verdict.Pass.class);
+        assertThat(verdict(file, 104, 0, 200)).isInstanceOf(Verdict.Pass.class);
+        assertThat(verdict(file, 100, 0, 1_000)).isInstanceOf(Verdict.Breach.class);
         assertThat(verdict(file, 106, 0, 0)).isInstanceOf(Verdict.Breach.class);
         assertThat(verdict(file, 100, moreObjects, 0)).isInstanceOf(Verdict.Breach.class);
     }
@@ -175,12 +182,10 @@ final class OldVersionsTest {
         Judge judge = new Judge(Optional.of(file), List.of());
         Cost counted = Cost.of(Scenario.of(scenario, Expectation.EXACT), List.of(runs), Owners.standard());
         Verdict verdict = judge.judge(counted, List.of()).verdict();
-        for (double nanoseconds : List.of(0.0, 1e6)) {
-            assertThat(judge.judge(Estimated.copying(nanoseconds).addedTo(counted), List.of())
-                            .verdict())
-                    .as("with an estimate of time")
-                    .hasSameClassAs(verdict);
-        }
+        assertThat(judge.judge(Estimated.copying(1e6).addedTo(counted), List.of())
+                        .verdict())
+                .as("with an estimate of time, which the file lacks")
+                .isInstanceOf(verdict instanceof Verdict.Breach ? Verdict.Breach.class : Verdict.NotComparable.class);
         return verdict;
     }
 }

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Spread;
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.TimeEstimate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +24,6 @@ final class PackageSummaryTest {
     private static final MethodKey FACTORY = new MethodKey("com.acme.Order", "copy", "()V");
 
     /** An entry with one method and one type in each of so many packages of a library. */
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static Recorded withPackages(int packages) {
         TreeMap<MethodKey, Counts> methods = new TreeMap<>();
         TreeMap<String, Allocation> types = new TreeMap<>();
@@ -29,14 +32,19 @@ final class PackageSummaryTest {
             types.put("org.mapper.part" + i + ".Step", new Allocation(1, 16));
         }
         return new Recorded(
-                new Figures(1, new Counts(packages, 0, 0), Counts.ZERO, Counts.ZERO),
+                new Figures(1, new Counts(packages, 0, 0), Counts.ZERO, Counts.ZERO, MetricId.standard()),
                 Recorded.CoverageSize.NONE,
                 new Fingerprint(new TreeMap<>(Map.of(Fingerprint.PACKAGES, "com.acme"))),
                 methods,
-                types);
+                types,
+                Spread.none(new Counts(packages, 0, 0)),
+                DefaultLimit.current(MetricId.standard()),
+                TimeEstimate.pricesId(),
+                List.of(),
+                Optional.empty(),
+                Set.of());
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static Recorded service(Counts accessor) {
         Recorded frameworks = withPackages(61);
         TreeMap<MethodKey, Counts> methods = new TreeMap<>(frameworks.methods());
@@ -45,7 +53,7 @@ final class PackageSummaryTest {
         TreeMap<String, Allocation> types = new TreeMap<>(
                 Map.of("java.lang.Long", new Allocation(1, 16), "java.lang.String", new Allocation(500, 12_000)));
         return new Recorded(
-                new Figures(1, new Counts(1_000_000, 10_000, 400_000), Counts.ZERO, Counts.ZERO),
+                new Figures(1, new Counts(1_000_000, 10_000, 400_000), Counts.ZERO, Counts.ZERO, MetricId.standard()),
                 frameworks.coverage(),
                 frameworks.fingerprint(),
                 methods,
@@ -53,7 +61,9 @@ final class PackageSummaryTest {
                 frameworks.spread(),
                 List.of(),
                 frameworks.prices(),
-                List.of(new RecordedLine("Order.id", "09bc", accessor.instructions(), new TreeMap<>())));
+                List.of(new RecordedLine("Order.id", "09bc", accessor.instructions(), new TreeMap<>())),
+                Optional.empty(),
+                Set.of());
     }
 
     @Test

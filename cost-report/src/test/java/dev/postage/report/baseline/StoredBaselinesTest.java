@@ -7,6 +7,8 @@ import dev.postage.report.sample.StoredRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,7 +19,12 @@ final class StoredBaselinesTest {
     void readsScenariosWhole(StoredRelease release, String name) throws IOException {
         Path file = release.files().resolve("baselines/" + name + ".txt");
 
-        assertThat(BaselineWriter.text(BaselineReader.read(file))).isEqualTo(Files.readString(file));
+        List<String> stored = Files.readAllLines(file);
+        List<String> written =
+                BaselineWriter.text(BaselineReader.read(file)).lines().toList();
+
+        assertThat(withoutLimits(written)).isEqualTo(withoutLimits(stored));
+        assertThat(limits(written)).containsAll(limits(stored));
         assertThat(BaselineReader.read(file).values()).allMatch(entry -> TimeEstimate.hasSamePrices(entry.prices()));
     }
 
@@ -34,5 +41,17 @@ final class StoredBaselinesTest {
         Path file = release.files().resolve("baselines/" + name + ".tests");
 
         assertThat(SuiteFileWriter.text(BaselineReader.readSuite(name, file))).isEqualTo(Files.readString(file));
+    }
+
+    /** Reading adds the default limits that an entry lacks. */
+    private static List<String> withoutLimits(List<String> lines) {
+        return lines.stream().filter(line -> !line.startsWith("  limits")).toList();
+    }
+
+    private static List<String> limits(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith("  limits"))
+                .flatMap(line -> Stream.of(line.split(" ", -1)))
+                .toList();
     }
 }

@@ -92,17 +92,6 @@ final class TimeBaselineTest {
                 .isInstanceOf(Verdict.Pass.class);
     }
 
-    @Test
-    void anEntryWithoutADefaultLimitOnTimeGetsNoWaiver() throws Exception {
-        Files.writeString(baselines().file("main"), save(copying(100)).replace(" time<=+25%+5", ""));
-
-        assertThat(copying(10)
-                        .instructions(2_000)
-                        .against(baselines().read("main"))
-                        .verdict())
-                .isInstanceOf(Verdict.Breach.class);
-    }
-
     @ParameterizedTest
     @CsvSource({
         "'', has no 'work' line",
@@ -144,10 +133,11 @@ final class TimeBaselineTest {
         CallTree cut = new CallTree(List.of(new CallTree.Call(-1, Estimated.HANDLER, counts)));
         CallTree whole = new CallTree(List.of(
                 new CallTree.Call(-1, Estimated.HANDLER, timed), new CallTree.Call(0, Estimated.HANDLER, timed)));
-        StoredTree stored =
-                new StoredTree("old.tree", 6, new RecordedTree("raw", 10, "instructions", "JDK 17", cut), false);
+        StoredTree stored = new StoredTree(
+                "old.tree", 6, new RecordedTree("raw", 10, "instructions", "JDK 17", cut, MetricId.standard()), false);
 
-        assertThatThrownBy(() -> stored.requireNoPartOf(new RecordedTree("raw", 10, "instructions", "JDK 17", whole)))
+        assertThatThrownBy(() -> stored.requireNoPartOf(
+                        new RecordedTree("raw", 10, "instructions", "JDK 17", whole, MetricId.standard())))
                 .hasMessageContaining("looks truncated");
     }
 

@@ -153,9 +153,8 @@ final class ReferenceTablesTest {
 
     @Test
     void listsEveryDefaultLimit() throws IOException {
-        EnumSet<LimitProfile> legacy = EnumSet.of(LimitProfile.LEGACY, LimitProfile.LEGACY_FIRST_RUN);
-        assertHas("limits.md", table(EnumSet.complementOf(legacy)));
-        assertHas("older-baselines.md", table(legacy));
+
+        assertHas("limits.md", table(EnumSet.allOf(LimitProfile.class)));
     }
 
     private static String table(Set<LimitProfile> profiles) {

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.counts.LiveMemory.Size;
-import dev.postage.report.baseline.BaselineFile;
-import dev.postage.report.baseline.Recorded;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
 import dev.postage.report.runs.Run;
@@ -17,14 +15,10 @@ import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.sample.LiveRuns;
-import dev.postage.report.verdict.Judge;
-import dev.postage.report.verdict.Judged;
-import dev.postage.report.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The arithmetic of retained memory, for runs of 100 and 200 messages. */
@@ -183,34 +177,6 @@ final class RetainedCostsTest {
         Cost cost = cost(RunSet.of(List.of(run(100, Optional.empty()), run(200, Optional.of(heap())))));
 
         assertThat(cost.metrics()).isEqualTo(MetricId.standard());
-    }
-
-    @Test
-    void addsStaleEntriesOnlyToMeetABaselineThatIncludesThem() throws RunException {
-        Recorded saved = Recorded.of(cost(runs(heap(type("[J", 100, 100_000)), heap(type("[J", 200, 200_000)))));
-        Cost now = cost(runs(
-                heap(type(LiveMemory.STALE, 100, 100_000), type("shop.Node", 100, 50_000)),
-                heap(type(LiveMemory.STALE, 200, 200_000), type("shop.Node", 200, 100_000))));
-        Recorded old = new Recorded(
-                saved.figures(),
-                saved.coverage(),
-                now.runs().fingerprint(),
-                saved.methods(),
-                saved.types(),
-                saved.spread(),
-                saved.defaultLimits(),
-                saved.prices(),
-                saved.lines(),
-                saved.scaling());
-
-        assertThat(now.figures().steady().extra(BYTES)).isEqualTo(50_000);
-        assertThat(judged(now, old).verdict()).isInstanceOf(Verdict.Breach.class);
-        assertThat(judged(now, saved).verdict()).isNotInstanceOf(Verdict.Breach.class);
-    }
-
-    private static Judged judged(Cost cost, Recorded entry) {
-        BaselineFile file = new BaselineFile("main", true, new TreeMap<>(Map.of("sample", entry)));
-        return new Judge(Optional.of(file), List.of()).judge(cost, List.of());
     }
 
     private static LiveMemory direct(long blocks, long bytes) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.sample.Sources;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class AwaitedAnswersIT {
 
-    /** Without a number of messages, it is a service. */
     private static final String SHOP = """
             import com.sun.net.httpserver.HttpServer;
             import java.net.*;
@@ -30,7 +28,6 @@ final class AwaitedAnswersIT {
                     for (int i = 0; i < TIMES; i++) { WRITER.submit(Shop::ask); ANSWERS.acquireUninterruptibly(); }
                 }
                 static int ask() throws Exception { client.getOutputStream().write(1); return 0; }
-                static void call(URL url) throws Exception { url.openStream().close(); }
                 public static void main(String[] arguments) throws Exception {
                     InetAddress host = InetAddress.getByName("127.0.0.1");
                     ServerSocket echo = new ServerSocket(0, 1, host);
@@ -42,11 +39,6 @@ final class AwaitedAnswersIT {
                     HttpServer server = HttpServer.create(new InetSocketAddress(host, Integer.parseInt(arguments[0])), 0);
                     server.createContext("/prices", exchange -> { prices(); exchange.sendResponseHeaders(204, -1); exchange.close(); });
                     server.start();
-                    if (arguments.length > 1) {
-                        URL url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/prices").toURL();
-                        for (int i = Integer.parseInt(arguments[1]); i > 0; i--) call(url);
-                        System.exit(0);
-                    }
                 }
             }
             """;
@@ -60,20 +52,6 @@ final class AwaitedAnswersIT {
             "Shop",
             "{port}");
 
-    private static final List<String> REQUESTS = List.of(
-            "--at=30,60",
-            "--save-baseline=main",
-            "--delivery",
-            "Shop#call",
-            "--threads",
-            "request: GET /prices",
-            "--",
-            "-cp",
-            "classes",
-            "Shop",
-            "0",
-            "{n}");
-
     @TempDir
     private Path folder;
 
@@ -86,19 +64,6 @@ final class AwaitedAnswersIT {
         assertThat(count("--baseline").ends(3).out())
                 .contains("GET /prices: each message waits for 5 round trips instead of 1")
                 .containsPattern("Shop.prices\\(Shop.java:9\\).*\\+4 round trips");
-    }
-
-    @Test
-    void anOlderBaselineOfRequestsDoesNotTakeThemForARegression() throws Exception {
-        compile(2);
-        Measurement requests = Measurement.of(folder, REQUESTS).ends(0);
-        Path file = folder.resolve("baselines/main.txt");
-        String withoutRoundTrips = Files.readString(file).replace("  metric socket.roundtrips 2\n", "");
-        Files.writeString(file, withoutRoundTrips);
-        assertThat(requests.judged(folder, "--baseline", "main").ends(3).out()).contains("2 round trips");
-
-        Files.writeString(file, withoutRoundTrips.replaceAll("(?m)^.*awaitedAnswers.*\\n", ""));
-        requests.judged(folder, "--baseline", "main").ends(0);
     }
 
     private void compile(int times) throws Exception {

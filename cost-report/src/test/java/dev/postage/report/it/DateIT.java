@@ -53,24 +53,15 @@ final class DateIT {
     }
 
     @Test
-    void anOlderBaselineSaysWhyItsNumbersMovedAndHowToRenewIt() throws Exception {
+    void aBaselineRecordsWhichDateTheProgramRead() throws Exception {
         Files.writeString(folder.resolve("lease.txt"), "expires=2020-01-01");
         assertThat(count("read", "--save-baseline", "main", "--verbose").ends(0).out())
                 .contains(PROGRAM + ": read a fixed date, 2026-10-20 10:10:10 UTC");
         assertThat(objects()).isEqualTo(1);
-        // earlier releases wrote the same file without this line
         Path baseline = folder.resolve("baselines").resolve("main.txt");
         assertThat(Files.readString(baseline)).contains("  condition program.date fixed\n");
-        Files.writeString(baseline, Files.readString(baseline).replace("  condition program.date fixed\n", ""));
 
-        Measurement real = count("store", "--baseline", "main", "--limit", "*:cold.objects<=+0%");
-        assertThat(real.ends(3).out())
-                .contains("recorded when Postage gave every program a fixed date", "--save-baseline main");
-        assertThat(result().at("/scenarios/0/baseline/dateCorrected").asBoolean())
-                .isTrue();
-        assertThat(result().at("/scenarios/0/limits/0/outcome").asText()).isEqualTo("unchecked");
-
-        real.judged(folder, "--save-baseline", "main").ends(0);
+        count("store", "--save-baseline", "main").ends(0);
         assertThat(Files.readString(baseline)).contains("condition program.date real");
     }
 

@@ -31,7 +31,7 @@ final class OldBaselineIT {
     private Path folder;
 
     @Test
-    void keepsItsVerdicts() throws Exception {
+    void failsOneMoreObjectAndOtherwiseAsksToBeSavedAgain() throws Exception {
         int feature = Runtime.version().feature();
         Assumptions.assumeTrue(feature == 17 || feature == 25, "no baseline was saved on Java " + feature);
         Path java = Path.of(System.getProperty("java.home"));
@@ -41,7 +41,7 @@ final class OldBaselineIT {
     }
 
     @Test
-    void keepsItsVerdictsOnTheNewerJdk() throws Exception {
+    void doesTheSameOnTheNewerJdk() throws Exception {
         Optional<Path> java25 = Java25.find();
         Assumptions.assumeTrue(java25.isPresent(), Java25.ABSENT);
         gates(java25.get(), 25);
@@ -50,7 +50,7 @@ final class OldBaselineIT {
     private void gates(Path java, int feature) throws Exception {
         String baseline = "unpackaged-" + feature;
         recordedHere(java, baseline);
-        count(java, baseline, 1).ends(0);
+        assertThat(count(java, baseline, 1).ends(4).out()).contains("Another version of Postage", "growth in time");
         assertThat(count(java, baseline, 2).ends(3).out())
                 .containsOnlyOnce("  default\n")
                 .contains(

@@ -9,7 +9,6 @@ import dev.postage.report.launch.programs.Hoard;
 import dev.postage.report.launch.programs.WeaklyCached;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
-import dev.postage.report.runs.RetainedMemory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -78,9 +77,9 @@ final class RetainedMemoryIT {
         Cost cost = Measurement.of(folder, words).ends(0).cost();
 
         assertThat(Items.of(cost.figures().steady(), LiveMemory.BYTES)).isEqualTo(Map.of(program + "$Kept", 3_200L));
-        // for each message, two entries and three arrays
-        assertThat(RetainedMemory.ofStaleEntries(cost.runs()).extra(LiveMemory.OBJECTS))
-                .isEqualTo(1_000);
+        assertThat(cost.runs().upper().live().orElseThrow().types())
+                .extracting(LiveMemory.Type::name)
+                .contains(LiveMemory.STALE);
     }
 
     private Cost measure() throws IOException {

@@ -159,7 +159,7 @@ final class UnknownConsumerIT {
     }
 
     @Test
-    void keepsTheRowsOfABaselineFromBeforeHandlersWereGuessed() throws IOException {
+    void asksToSaveABaselineAgainThatHasNoGuessedHandlers() throws IOException {
         assumeTrue(Runtime.version().feature() == 17, "the baseline was saved on Java 17");
         write("", "Bus.subscribe(order -> { pack(order); ship(order); });");
         Files.copy(
@@ -167,12 +167,12 @@ final class UnknownConsumerIT {
                 Files.createDirectory(folder.resolve("baselines")).resolve("main.txt"));
 
         assertThat(count("--delivery", "shop.Shop#ship", "--baseline", "main")
-                        .ends(0)
+                        .ends(4)
                         .out())
-                .contains("3 pass", "Save the baseline again")
+                .containsOnlyOnce("Another version of Postage")
                 .doesNotContain("subscribe");
 
-        count("--delivery", "shop.Shop#ship", "--no-lines", "--renew-baseline", "main")
+        count("--delivery", "shop.Shop#ship", "--no-lines", "--save-baseline", "main")
                 .ends(0);
         assertThat(saved()).containsKeys("shop.Shop shop.Shop.main.subscribe", "shop.Shop shop.Shop.ship");
     }

@@ -45,9 +45,9 @@ final class RowRulesTest {
 
     @Test
     void aBaselineDecidesWhichGuessesAreRows() throws RunException {
-        assertThat(RowRules.CURRENT.fixedTo(List.of(GUESSED)).rowsOf(rounds(GUESSED, Kind.HANDLER, 1, 3, 7)))
+        assertThat(RowRules.fixedTo(List.of(GUESSED)).rowsOf(rounds(GUESSED, Kind.HANDLER, 1, 3, 7)))
                 .containsExactly(GUESSED);
-        assertThat(RowRules.CURRENT.fixedTo(List.of()).rowsOf(rounds(GUESSED, Kind.HANDLER, 1, 100, 100)))
+        assertThat(RowRules.fixedTo(List.of()).rowsOf(rounds(GUESSED, Kind.HANDLER, 1, 100, 100)))
                 .isEmpty();
     }
 
@@ -55,7 +55,7 @@ final class RowRulesTest {
     void aSavedGuessKeepsTheRowOfItsFailures() throws RunException {
         String failed = GUESSED + " (failed)";
 
-        assertThat(RowRules.CURRENT.fixedTo(List.of(GUESSED)).rowsOf(rounds(failed, Kind.HANDLER, 0, 3, 7)))
+        assertThat(RowRules.fixedTo(List.of(GUESSED)).rowsOf(rounds(failed, Kind.HANDLER, 0, 3, 7)))
                 .containsExactly(failed);
     }
 

@@ -5,6 +5,7 @@ import static dev.postage.report.verdict.Judging.judge;
 import static dev.postage.report.verdict.Judging.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
@@ -13,6 +14,7 @@ import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.sample.BuiltIns;
 import dev.postage.report.sample.SampleProgram;
 import dev.postage.report.sample.Samples;
@@ -20,6 +22,7 @@ import dev.postage.report.verdict.Verdict.Obstacle.UnmeasuredMetric;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -307,13 +310,22 @@ final class BuiltInVerdictTest {
         return BuiltIns.of("handoffs", 1).and("locks.shared", sharedLocks, sharedLocks + 0.1);
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static Recorded varying(BuiltIns metrics) throws Exception {
         Recorded exact = Recorded.of(metrics.cost());
         Spread spread =
                 new Spread(exact.spread().lowest(), exact.spread().highest().plus(new Counts(900, 0, 0)), 3);
         return new Recorded(
-                exact.figures(), exact.coverage(), exact.fingerprint(), exact.methods(), exact.types(), spread);
+                exact.figures(),
+                exact.coverage(),
+                exact.fingerprint(),
+                exact.methods(),
+                exact.types(),
+                spread,
+                DefaultLimit.current(MetricId.standard()),
+                TimeEstimate.pricesId(),
+                List.of(),
+                Optional.empty(),
+                Set.of());
     }
 
     private static SampleProgram own(long instructions) {

@@ -123,20 +123,6 @@ final class JudgeObstaclesTest {
                 .isEqualTo(new Verdict.Pass());
     }
 
-    /** The agent had 157 classes or some more. */
-    @Test
-    void baselinesThatCountTheAgentsOwnClassesStayComparable() throws Exception {
-        SampleProgram old = consumer(1, 1, 16).fingerprint("agent.version", "unpackaged");
-        for (int i = 0; i < 160; i++) {
-            old.excluded("dev.postage.agent.Class" + i);
-        }
-        SampleProgram now = consumer(1, 1, 16).excluded("a.A").excluded("a.B").excluded("a.C");
-        Judge judge = judge(List.of(), cost("raw", old));
-        assertThat(judge.judge(cost("raw", now), List.of()).verdict()).isEqualTo(new Verdict.Pass());
-        assertThat(judge.judge(cost("raw", now.excluded("a.D")), List.of()).verdict())
-                .isEqualTo(new Verdict.NotComparable(List.of(new LowerCoverage(LowerCoverage.Kind.EXCLUDED, 3, 4))));
-    }
-
     @Test
     void hiddenClassesFromBeforeTheAgentDoNotPreventComparison() throws Exception {
         Judge judge = judge(List.of(), cost("raw", consumer(1, 1, 16)));

@@ -233,13 +233,13 @@ final class JudgeTest {
     }
 
     @Test
-    void aVaryingScenarioIsOnlyCheckedAgainstExplicitLimits() throws Exception {
+    void aVaryingScenarioWithoutASpreadIsOnlyCheckedAgainstExplicitLimits() throws Exception {
         Judge judge = judge(List.of(), cost(VARYING, consumer(13_630, 52, 2_528)));
         Cost more = cost(VARYING, consumer(20_000, 60, 3_000));
-        assertThat(judge.judge(more, List.of()).verdict()).isEqualTo(new Verdict.Pass());
+        assertThat(judge.judge(more, List.of()).verdict()).isInstanceOf(Verdict.NotComparable.class);
         assertThat(judge.judge(more, limits("blocks<=+1%")).verdict()).isInstanceOf(Verdict.Breach.class);
         assertThat(judge.judge(cost(VARYING, consumer(1, 1, 16)), List.of()).verdict())
-                .isEqualTo(new Verdict.Pass());
+                .isInstanceOf(Verdict.NotComparable.class);
     }
 
     @Test

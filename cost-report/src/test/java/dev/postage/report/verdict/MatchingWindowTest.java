@@ -10,10 +10,12 @@ import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.sample.Samples;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MatchingWindowTest {
@@ -78,7 +80,11 @@ class MatchingWindowTest {
                 plain.methods(),
                 plain.types(),
                 Spread.of(List.of(steady, steady.plus(new Counts(1, 0, 0)))),
-                plain.defaultLimits());
+                plain.defaultLimits(),
+                TimeEstimate.pricesId(),
+                List.of(),
+                Optional.empty(),
+                Set.of());
     }
 
     private static Cost secondHalf(long instructions) throws RunException {

@@ -92,14 +92,15 @@ final class OtherThreadsTest {
     }
 
     @Test
-    void baselinesWithoutTheMetricKeepTheirVerdicts() throws Exception {
-        assertThat(againstOldBaseline("main")).isInstanceOf(Verdict.Improved.class);
+    void aBaselineWithoutTheMetricCannotTellWhetherWorkHasMoved() throws Exception {
+        assertThat(againstOldBaseline("main")).isInstanceOf(Verdict.NotComparable.class);
         assertThat(againstOldBaseline(Fingerprint.DELIVERING)).isInstanceOf(Verdict.NotComparable.class);
     }
 
     private static Verdict againstOldBaseline(String threads) throws Exception {
         Recorded entry = Recorded.of(cost(program(4_000, "", 0).fingerprint(Fingerprint.THREADS, "")));
-        Recorded old = entry.with(entry.fingerprint().with(Map.of(Fingerprint.THREADS, threads)));
+        Recorded old = entry.with(
+                entry.fingerprint().with(Map.of(Fingerprint.THREADS, threads, Fingerprint.AGENT_VERSION, "0.0.1")));
         Cost now = cost(program(2_000, "writer", 4_000_000).fingerprint(Fingerprint.THREADS, threads));
         return new Judge(Optional.of(new BaselineFile("main", true, new TreeMap<>(Map.of("raw", old)))), List.of())
                 .judge(now, List.of())

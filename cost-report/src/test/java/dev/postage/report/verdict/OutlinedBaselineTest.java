@@ -77,7 +77,10 @@ final class OutlinedBaselineTest {
                         org.assertj.core.api.Assertions.tuple("dev.postage.fixtures.raw.RawScenario", 3_000L));
         assertThat(judged.grown())
                 .containsExactly(new MethodGrowth(
-                        CLIENT, new Counts(12_345_000, 61_000, 2_904_000), new Counts(12_352_000, 62_000, 2_928_000)));
+                        CLIENT,
+                        new Counts(12_345_000, 61_000, 2_904_000),
+                        new Counts(12_352_000, 62_000, 2_928_000),
+                        Optional.empty()));
     }
 
     @Test

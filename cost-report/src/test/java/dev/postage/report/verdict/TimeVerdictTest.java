@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.postage.report.baseline.BaselineFile;
-import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.cost.MetricId;
@@ -14,8 +13,6 @@ import dev.postage.report.sample.Estimated;
 import dev.postage.report.sample.Samples;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,41 +63,19 @@ final class TimeVerdictTest {
     }
 
     @Test
-    void directBuffersOnlyTakeTimeIfTheBaselineCountedThem() throws Exception {
-        Estimated same = copying(100).and(Work.DIRECT_BUFFER_BYTE, 9_000).with("bytes.direct", 10_000);
-        Estimated slower = copying(126).and(Work.DIRECT_BUFFER_BYTE, 9_000).with("bytes.direct", 10_000);
+    void directBuffersTakeTime() throws Exception {
+        Estimated direct = copying(100).and(Work.DIRECT_BUFFER_BYTE, 9_000).with("bytes.direct", 10_000);
 
-        assertThat(same.after(copying(100)).verdict()).isInstanceOf(Verdict.Pass.class);
-        assertThat(same.after(copying(100)).movement()).isEqualTo(Movement.NONE);
-        assertThat(broken(slower.after(copying(100)))).containsExactly("time");
-        assertThat(broken(same.after(copying(100).with("bytes.direct", 0))))
+        assertThat(broken(direct.after(copying(100).with("bytes.direct", 0))))
                 .containsExactlyInAnyOrder("time", "bytes.direct");
     }
 
     @Test
-    void aBaselineWithOneKindOfThreadKeepsItsVerdicts() throws Exception {
+    void aVirtualThreadTakesLessTimeThanAPlatformThread() throws Exception {
         Estimated platform = copying(100).quantity(Work.THREAD_START, 20);
-        Recorded entry = Recorded.of(platform.cost());
-        Recorded saved = new Recorded(
-                entry.figures(),
-                entry.coverage(),
-                entry.fingerprint(),
-                entry.methods(),
-                entry.types(),
-                entry.spread(),
-                entry.defaultLimits(),
-                "4d02e03b",
-                entry.lines(),
-                entry.scaling());
-        BaselineFile old = new BaselineFile("main", true, new TreeMap<>(Map.of("raw", saved)));
         Estimated virtual = copying(100).quantity(Work.VIRTUAL_THREAD_START, 20);
 
-        assertThat(virtual.against(old, "time<=+0%").verdict()).isInstanceOf(Verdict.Pass.class);
-        assertThat(virtual.against(old).movement()).isEqualTo(Movement.NONE);
         assertThat(virtual.after(platform).verdict()).isInstanceOf(Verdict.Improved.class);
-        assertThat(broken(virtual.instructions(2_000).against(old))).containsExactly("instructions");
-        assertThat(broken(copying(100).quantity(Work.VIRTUAL_THREAD_START, 40).against(old)))
-                .containsExactly("time");
     }
 
     @Test

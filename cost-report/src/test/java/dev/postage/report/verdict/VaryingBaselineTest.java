@@ -16,9 +16,6 @@ import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Scenario;
 import dev.postage.report.document.ReportDocument;
-import dev.postage.report.document.format.HtmlReport;
-import dev.postage.report.document.format.JUnitXml;
-import dev.postage.report.document.format.MarkdownReport;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.sample.SampleProgram;
@@ -61,22 +58,11 @@ final class VaryingBaselineTest {
     }
 
     @Test
-    void aBaselineWithoutASpreadKeepsItsVerdictAndEveryOutputSaysSo() throws Exception {
+    void aBaselineWithoutASpreadIsNotComparable() throws Exception {
         Judged judged = judge(List.of(), withObjects(10)).judge(withObjects(14), List.of());
-        ReportDocument report = ReportDocument.read(
-                ReportDocument.of(new Report(List.of(judged), false)).json());
 
         assertThat(outcomes(judged)).containsExactly(UNCHECKED, UNCHECKED, UNCHECKED);
-        assertThat(TerminalReport.render(report, false))
-                .endsWith("1 scenario: 1 cannot tell (not checked) (exit code 0)\n")
-                .doesNotContain("pass");
-        assertThat(List.of(
-                        TerminalReport.render(report, false),
-                        MarkdownReport.render(report),
-                        HtmlReport.render(report, List.of()),
-                        JUnitXml.render(report)))
-                .allSatisfy(text -> assertThat(text)
-                        .contains("NOT CHECKED against 3 default limits", "objects from 111.0 to 115.0"));
+        assertThat(judged.verdict()).isInstanceOf(Verdict.NotComparable.class);
     }
 
     @Test

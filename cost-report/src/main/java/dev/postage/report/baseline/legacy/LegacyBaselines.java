@@ -1,8 +1,6 @@
 package dev.postage.report.baseline.legacy;
 
 import dev.postage.report.baseline.syntax.Line;
-import dev.postage.report.cost.LimitProfile;
-import dev.postage.report.runs.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,20 +12,7 @@ import java.util.List;
 public final class LegacyBaselines {
     static final String COLUMNS = "columns instructions blocks bytes";
 
-    /** The version that the earliest agents reported. They counted their own classes among the excluded ones. */
-    private static final String UNVERSIONED_AGENT = "unpackaged";
-
-    /** Those agents loaded between 157 and 162 classes of their own. */
-    private static final long MIN_AGENT_CLASSES = 157;
-
     private LegacyBaselines() {}
-
-    /** How many of an entry's excluded classes belong to the program rather than the agent. */
-    public static long excludedProgramClasses(long excluded, Fingerprint conditions) {
-        return UNVERSIONED_AGENT.equals(conditions.entries().get(Fingerprint.AGENT_VERSION))
-                ? Math.max(0, excluded - MIN_AGENT_CLASSES)
-                : excluded;
-    }
 
     /**
      * The same content in version 4, without comments. A file of any other version only loses its comments.
@@ -56,7 +41,7 @@ public final class LegacyBaselines {
                 version.with("baseline-version 4"),
                 version.with(COLUMNS),
                 version.with("all scenarios"),
-                version.with("  limits " + String.join(" ", LimitProfile.LEGACY.limits())),
+                version.with("  limits"),
                 version.with("  condition program.savedBy an earlier release")));
         lines.addAll(body);
         return lines;

@@ -38,7 +38,7 @@ record BaselineConditions(Optional<BaselineFile> baseline) {
                         : plan)
                 .timed(clock);
         return plan.isService() && recorded.isPresent()
-                ? withRows(adapted, RowRules.of(recorded.get(), savedRows(plan.name())))
+                ? withRows(adapted, new RowRules(savedRows(plan.name())))
                 : withLength(adapted);
     }
 

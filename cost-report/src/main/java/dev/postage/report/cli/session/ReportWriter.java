@@ -16,7 +16,6 @@ import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Report;
 import dev.postage.report.verdict.ScenarioResult;
 import dev.postage.report.verdict.Verdict;
-import dev.postage.report.verdict.account.ScenarioBooks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -77,10 +76,7 @@ public record ReportWriter(
      */
     public WrittenReport write(Report report, List<Timing> timings, Set<String> benchmarks) throws IOException {
         ReportDocument result = ReportDocument.of(silenced(report)).withTimings(timings);
-        ReportDocument document =
-                baseline.isPresent() || report.judged().stream().anyMatch(ScenarioBooks::keepsOldVerdict)
-                        ? result
-                        : new Account(result).settled(false);
+        ReportDocument document = baseline.isPresent() ? result : new Account(result).settled(false);
 
         writer.print(document, false);
         PrintStream table = writer.terminal();
@@ -153,6 +149,7 @@ public record ReportWriter(
                 && not.obstacles().stream()
                         // saving is how the user accepts further excluded classes
                         .filter(obstacle -> !(obstacle instanceof Verdict.Obstacle.LowerCoverage))
+                        .filter(obstacle -> !(obstacle instanceof Verdict.Obstacle.OutdatedBaseline))
                         .anyMatch(obstacle -> obstacle.ofAPart() || obstacle instanceof Verdict.Obstacle.StoredState);
     }
 }

@@ -126,7 +126,7 @@ public final class TestOutput {
             return Stream.of(
                     "Make the test wait for this work, or name its method in the 'inside' attribute of @MessageCost.");
         }
-        return obstacle instanceof Obstacle.FailedClasses
+        return obstacle instanceof Obstacle.FailedClasses || obstacle instanceof Obstacle.OutdatedBaseline
                 ? Stream.empty()
                 : Stream.of("If this change is intended, update the baseline with -Dpostage.cost=save-baseline.");
     }

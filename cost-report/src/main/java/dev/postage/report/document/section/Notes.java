@@ -62,7 +62,6 @@ final class Notes {
                 .items(Tone.WARNING, ofEach(report, Notes::loosenedLimits))
                 .items(Tone.WARNING, ofEachProgram(report, PeerSections::changedOptions))
                 .items(Tone.WARNING, TimeNotes.unpriced(report, row -> !ServiceRows.sumsUpRows(report, row)))
-                .items(Tone.WARNING, TimeNotes.legacyPricing(report))
                 .items(Tone.PLAIN, TimeNotes.waivers(report))
                 .items(Tone.FAINT, ClockNotes.dates(report, true));
     }

@@ -53,4 +53,11 @@ public final class BaselineNotes {
                         || measured.metricDetails().movement().isPresent())
                 .isPresent();
     }
+
+    /** The option that saves a scenario's baseline again. */
+    public static String renewalOption(Measured measured) {
+        return measured.comesFromTest()
+                ? "-Dpostage.cost=save-baseline"
+                : "--save-baseline " + measured.judgement().baselineName();
+    }
 }

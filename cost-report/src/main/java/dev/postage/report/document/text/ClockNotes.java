@@ -58,19 +58,13 @@ public final class ClockNotes {
         lines.addAll(grouped(
                 report,
                 measured ->
-                        Optional.of(measured).filter(ClockNotes::movedByDate).map(ClockNotes::renewal),
+                        Optional.of(measured).filter(ClockNotes::movedByDate).map(BaselineNotes::renewalOption),
                 (names, option) -> names
                         + ": the baseline was recorded when Postage gave every program a fixed date. Its counts may"
                         + " differ with the real date, so whole runs are not compared. If the code is unchanged, save"
                         + " the baseline again with "
                         + option + "."));
         return lines;
-    }
-
-    private static String renewal(Measured measured) {
-        return measured.comesFromTest()
-                ? "-Dpostage.cost=save-baseline"
-                : "--save-baseline " + measured.judgement().baselineName();
     }
 
     private static boolean movedByDate(Measured measured) {

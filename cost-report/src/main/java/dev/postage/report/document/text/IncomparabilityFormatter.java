@@ -52,6 +52,9 @@ public final class IncomparabilityFormatter {
                                     + ", and then save it again here, or keep a baseline for each platform."))
                     : conditions(other.differences(), baseline);
         }
+        if (obstacle instanceof Obstacle.OutdatedBaseline outdated) {
+            return List.of(reason(outdated(outdated.measures(), baseline)));
+        }
         if (obstacle instanceof Obstacle.FailedClasses failed) {
             return List.of(
                     new Reason(
@@ -128,6 +131,15 @@ public final class IncomparabilityFormatter {
         Obstacle.OtherMessages messages = (Obstacle.OtherMessages) obstacle;
         return List.of(reason("This run measured " + PlainText.counted(messages.now(), "message") + ", but baseline "
                 + baseline + " measured " + Numbers.whole(messages.before())));
+    }
+
+    /** Says which growth a baseline from another release leaves unchecked. */
+    public static String outdated(List<Measure> measures, String baseline) {
+        String first = measures.get(0).displayName();
+        String names =
+                measures.size() == 1 ? first : first + " and " + PlainText.counted(measures.size() - 1, "other metric");
+        return "Another version of Postage saved baseline " + baseline + ", so growth in " + names
+                + " cannot be checked.";
     }
 
     /** The old and the new value of a condition. Of two long lists, such as JVM flags, only the words that differ. */

@@ -112,19 +112,6 @@ public final class TimeNotes {
                 .findFirst();
     }
 
-    /** A line for each scenario whose limits on time were checked with an old baseline's price of virtual threads. */
-    public static List<String> legacyPricing(ReportDocument report) {
-        return ofEach(
-                report,
-                measured -> part(measured, Work.VIRTUAL_THREAD_START)
-                        .filter(part -> measured.judgement().limits().stream()
-                                .anyMatch(check -> check.limit().measure().id().equals(TIME)
-                                        && check.actual().compareTo(MetricFormatter.highest(measured, TIME)) > 0))
-                        .map(part ->
-                                "The baseline counts virtual threads as platform threads, so limits on time overprice"
-                                        + " them. Save it again to correct this."));
-    }
-
     /** A line for each scenario whose default limit on instructions is waived. */
     public static List<String> waivers(ReportDocument report) {
         return ofEach(report, TimeNotes::waiver);

@@ -1,7 +1,5 @@
 package dev.postage.report.measure.junit;
 
-import static dev.postage.report.runs.EarlierAgent.FOLLOWING;
-
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Measure;
@@ -69,8 +67,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
             }
         });
         if (countsTheSame(now, body)) {
-            String following = inside(recorded.fingerprint()).endsWith(FOLLOWING) ? FOLLOWING : "";
-            conditions.replace(Fingerprint.INSIDE, inside(now) + following);
+            conditions.replace(Fingerprint.INSIDE, inside(now));
         }
         return (countsBody(now, body) ? withBody(body) : recorded).with(new Fingerprint(conditions));
     }
@@ -95,7 +92,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
 
     /** Whether both count the same methods or requests, or both count the body of their test. */
     boolean countsTheSame(Fingerprint now, String body) {
-        String before = inside(recorded.fingerprint()).replace(FOLLOWING, "");
+        String before = inside(recorded.fingerprint());
         String after = inside(now);
         if (now.countsRequests()) {
             return now.entries()
@@ -158,7 +155,7 @@ public record TestEntry(String baseline, String name, Recorded recorded) {
 
     /** The test method as it was counted; empty if the test named other methods to count. */
     private Optional<String> recordedBody() {
-        return Optional.of(inside(recorded.fingerprint()).replace(FOLLOWING, ""))
+        return Optional.of(inside(recorded.fingerprint()))
                 .filter(method -> method.indexOf('#') == method.lastIndexOf('#'))
                 .filter(method -> sourceName(method).equals(methodName()));
     }

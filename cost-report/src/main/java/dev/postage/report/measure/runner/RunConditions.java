@@ -7,7 +7,6 @@ import dev.postage.report.launch.HeapCap;
 import dev.postage.report.launch.JvmCommands;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.Glob;
 import dev.postage.report.runs.Operations;
@@ -84,16 +83,11 @@ final class RunConditions {
                 plan.threads().isByDeliveries()
                         ? Fingerprint.DELIVERING
                         : patterns(plan.threads().globs().stream().map(Glob::pattern)));
-        if (plan.threads().namesRequests()) {
-            entries.putAll(AwaitedAnswers.entries(run));
-        }
         if (!plan.inside().isEmpty()) {
             entries.put(Fingerprint.INSIDE, patterns(plan.inside().stream()));
         }
-        BenchmarkCase.of(plan).ifPresent(benchmark -> {
-            entries.put(Operations.PER_DELIVERY, Long.toString(benchmark.operations()));
-            entries.put(Operations.SPIN_CHECKED, "true");
-        });
+        BenchmarkCase.of(plan)
+                .ifPresent(benchmark -> entries.put(Operations.PER_DELIVERY, Long.toString(benchmark.operations())));
         if (plan.clock() == Clock.WORK) {
             entries.put(
                     Fingerprint.CLOCK,

@@ -15,7 +15,6 @@ import dev.postage.report.launch.classpath.JavaArguments;
 import dev.postage.report.launch.process.Command;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.RowRules;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunFile;
@@ -125,7 +124,7 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
         List<String> options = new ArrayList<>(List.of("requests=threads", "snapshots=" + SNAPSHOT_SECONDS));
         options.addAll(shared.jvm().agent().byPath() ? BY_PATH : List.of("retained=on"));
         plan.deliveryPoints().forEach(point -> options.add("delivery=" + point));
-        options.add("rows=" + rowsVersion(plan));
+
         ownCode(plan).forEach(name -> options.add("own=" + name));
         options.addAll(further);
         return whileRunning(plan, options, (service, program) -> {
@@ -137,10 +136,6 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
                     .map(snapshot -> snapshot.withoutRows(timers))
                     .toList();
         });
-    }
-
-    private static int rowsVersion(ScenarioPlan plan) {
-        return plan.load().orElseThrow().rows().version();
     }
 
     /** If no package is known, the agent goes by the main class. */
@@ -190,14 +185,13 @@ public record ServiceRunner(SharedRunState shared, ScenarioLauncher launcher, Pr
             for (RawCounts raw : counts) {
                 n += steps.get(snapshots.size()).n();
                 Run process = RunConditions.addTo(
-                                Run.whole(n, raw, plan.threads()),
-                                shared.jvm(),
-                                plan,
-                                program,
-                                Optional.empty(),
-                                shared.classPathDigest(program),
-                                shared.codeEntries(plan))
-                        .withFingerprint(Map.of(RowRules.VERSION_ENTRY, Integer.toString(rowsVersion(plan))));
+                        Run.whole(n, raw, plan.threads()),
+                        shared.jvm(),
+                        plan,
+                        program,
+                        Optional.empty(),
+                        shared.classPathDigest(program),
+                        shared.codeEntries(plan));
                 snapshots.add(ServiceSnapshot.of(raw, process));
             }
             return snapshots;

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A kind of work that has a price. The estimate of time is the sum of quantity times price over all kinds.
  *
  * <p>Baselines store quantities, so that both sides of a comparison get the same prices. Changing what a kind counts therefore
- * needs a rule for older baselines in {@code LegacyPricing}; changing its price does not.
+ * needs an {@code Omission} for the baselines that lack it; changing its price does not.
  */
 public enum Work {
     MOVE("move", "loads, stores and jumps"),

@@ -12,10 +12,8 @@ import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.NoiseThresholds;
-import dev.postage.report.runs.Observations;
 import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
-import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.ServiceRow;
 import dev.postage.report.verdict.Culprits;
 import dev.postage.report.verdict.Judged;
@@ -53,13 +51,6 @@ public final class ScenarioBooks {
                 .flatMap(books -> Stream.of(books.perMessage(), books.ownCode().stream(), books.oneTime().stream())
                         .flatMap(found -> found))
                 .toList();
-    }
-
-    /** Whether its baseline comes from a release that passed a scenario without checking it. Those did not record the system. */
-    public static boolean keepsOldVerdict(Judged judged) {
-        return judged.comparable()
-                .filter(entry -> !entry.fingerprint().entries().containsKey(PlatformChange.SYSTEM))
-                .isPresent();
     }
 
     /** The metrics in which its startup has a notice. */
@@ -189,8 +180,6 @@ public final class ScenarioBooks {
     private List<LargeGrowth> oneTime() {
         boolean partOfService = cost.serviceRow().filter(row -> !row.isTotal()).isPresent();
         if (partOfService
-                || Observations.dateWasCorrected(
-                        before.fingerprint(), cost.runs().fingerprint())
                 || MetricId.standard().stream().anyMatch(metric -> isLeftToLimit(new Measure(Phase.COLD, metric)))) {
             return List.of();
         }

@@ -5,7 +5,6 @@ import dev.postage.report.cost.BlockedTime;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
-import dev.postage.report.runs.AwaitedAnswers;
 import dev.postage.report.runs.Counts;
 
 /** Decides when the default limits on round trips, delayed writes and blocked time can tell a regression from timing. */
@@ -26,9 +25,7 @@ public final class SocketLimits {
         return switch (metric.type()) {
             // A client that does not wait for each answer may show as many round trips as writes.
             case SOCKET_ROUND_TRIPS ->
-                before.spread().width(metric) == 0
-                        && now.spread().width(metric) == 0
-                        && !AwaitedAnswers.areNew(before.fingerprint(), now.fingerprint());
+                before.spread().width(metric) == 0 && now.spread().width(metric) == 0;
             // further writes to a socket that never had TCP_NODELAY are a matter for the limit on writes
             case SOCKET_WRITES_DELAYED ->
                 5 * (promptWrites(before) - promptWrites(now)) > now.figures().messages();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.baseline.CallTreeFile;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.cli.TestConsole;
+import dev.postage.report.cost.MetricId;
 import dev.postage.report.files.OutputFile;
 import dev.postage.report.runs.CallTreeBuilder;
 import dev.postage.report.runs.Counts;
@@ -21,7 +22,7 @@ final class CallTreeGraphTest {
     void refusesASavedTreeThatLacksTheMetric(@TempDir Path folder) throws IOException {
         CallTreeBuilder calls = new CallTreeBuilder();
         calls.add(calls.call(-1, new MethodKey("app.Till", "handle", "()V")), new Counts(10, 0, 0));
-        RecordedTree tree = new RecordedTree("till", 10, "instructions", "JDK 17", calls.build());
+        RecordedTree tree = new RecordedTree("till", 10, "instructions", "JDK 17", calls.build(), MetricId.standard());
         OutputFile.write(folder.resolve("a.tree"), out -> CallTreeFile.write(tree, out));
         TestConsole console = new TestConsole(folder, Map.of());
 

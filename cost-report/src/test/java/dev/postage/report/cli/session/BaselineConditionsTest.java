@@ -57,15 +57,9 @@ final class BaselineConditionsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void usesTheClockOfTheBaseline() throws IOException {
         Recorded old = stored().scenarios().get(RECORDED);
-        Recorded timed = new Recorded(
-                old.figures(),
-                old.coverage(),
-                old.fingerprint().with(Map.of(Fingerprint.CLOCK, "work")),
-                old.methods(),
-                old.types());
+        Recorded timed = old.with(old.fingerprint().with(Map.of(Fingerprint.CLOCK, "work")));
         Optional<BaselineFile> both =
                 Optional.of(new BaselineFile("both", true, new TreeMap<>(Map.of("old", old, "timed", timed))));
         assertThat(clock(both, "old", Optional.empty())).isEqualTo(Clock.REAL);
@@ -76,15 +70,9 @@ final class BaselineConditionsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void eachScenarioUsesItsOwnBaselineConditions() throws IOException {
         Recorded all = stored().scenarios().get(RECORDED);
-        Recorded chosen = new Recorded(
-                all.figures(),
-                all.coverage(),
-                all.fingerprint().with(Map.of(Fingerprint.THREADS, Fingerprint.DELIVERING)),
-                all.methods(),
-                all.types());
+        Recorded chosen = all.with(all.fingerprint().with(Map.of(Fingerprint.THREADS, Fingerprint.DELIVERING)));
         Optional<BaselineFile> both =
                 Optional.of(new BaselineFile("both", true, new TreeMap<>(Map.of("all", all, "chosen", chosen))));
         assertThat(counted(both, "all", ThreadFilter.delivering())).isEqualTo(ThreadFilter.standard());

@@ -3,15 +3,21 @@ package dev.postage.report.measure.junit;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.Spread;
 import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
+import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.sample.SampleLines;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -94,7 +100,6 @@ final class TestEntryTest {
         return new TestEntry("main", name, cost(name.replaceFirst("\\[.*", ""), OWN_FLAGS, instructions, methods));
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static Recorded cost(String inside, String flags, long instructions, String... methodsOfTill) {
         Counts counts = new Counts(instructions, 0, 0);
         TreeMap<MethodKey, Counts> methods = new TreeMap<>();
@@ -102,11 +107,17 @@ final class TestEntryTest {
             methods.put(new MethodKey("shop.Till", method, "()V"), counts);
         }
         return new Recorded(
-                new Figures(1, counts, counts, counts),
+                new Figures(1, counts, counts, counts, MetricId.standard()),
                 new Recorded.CoverageSize(0, 0, 0, 0),
                 conditions(inside, flags),
                 methods,
-                new TreeMap<>());
+                new TreeMap<>(),
+                Spread.none(counts),
+                DefaultLimit.current(MetricId.standard()),
+                TimeEstimate.pricesId(),
+                List.of(),
+                Optional.empty(),
+                Set.of());
     }
 
     private static Fingerprint conditions(String inside, String flags) {

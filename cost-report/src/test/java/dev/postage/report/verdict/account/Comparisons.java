@@ -10,6 +10,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.format.TerminalReport;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.measure.suite.SuiteReader;
+import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.sample.Sources;
 import dev.postage.report.sample.Workload;
 import dev.postage.report.sample.Workload.Place;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -55,7 +57,11 @@ public final class Comparisons {
                 entry.methods(),
                 entry.types(),
                 entry.spread(),
-                List.of());
+                List.of(),
+                TimeEstimate.pricesId(),
+                List.of(),
+                Optional.empty(),
+                Set.of());
     }
 
     /** Saves the baseline of a suite, and returns its text. */

@@ -8,8 +8,6 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Metric;
 import dev.postage.report.runs.Fingerprint;
-import dev.postage.report.runs.Observations;
-import dev.postage.report.runs.PlatformChange;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -132,25 +130,6 @@ final class ScenarioNoticesTest {
     void startupMayCostTwiceAsMuchOnAnotherPlatform() throws Exception {
         assertThat(notices(judge(shop(START), onUpdatedJdk(2 * START)))).isEmpty();
         assertThat(notices(judge(shop(START), onUpdatedJdk(4 * START)))).isEqualTo("STARTUP instructions");
-    }
-
-    @Test
-    void aStartupThatNowGetsTheRealDateIsNotCompared() throws Exception {
-        SampleProgram now = shop(2 * START)
-                .fingerprint(Fingerprint.CLOCK, "work")
-                .fingerprint(Observations.DATE, Observations.REAL);
-
-        assertThat(notices(judge(shop(START).fingerprint(Fingerprint.CLOCK, "work"), now)))
-                .isEmpty();
-    }
-
-    @Test
-    void onlyABaselineThatLacksItsSystemKeepsItsOldVerdict() throws Exception {
-        SampleProgram onLinux = shop(START).fingerprint(PlatformChange.SYSTEM, "Linux");
-
-        assertThat(ScenarioBooks.keepsOldVerdict(judge(shop(START), shop(START))))
-                .isTrue();
-        assertThat(ScenarioBooks.keepsOldVerdict(judge(onLinux, onLinux))).isFalse();
     }
 
     /** The method that is named if {@code lookUp} begins to count a metric, while {@code price} grows a little. */

@@ -1,5 +1,6 @@
 package dev.postage.report.document.section.diagnosis;
 
+import dev.postage.report.cost.Measure;
 import dev.postage.report.document.Judgement.Word;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
@@ -18,11 +19,14 @@ import dev.postage.report.document.text.SpreadFormatter;
 import dev.postage.report.document.text.VerdictFormatter;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains why scenarios got neither a pass nor a breach, with one section for each kind of reason. */
 public final class UnjudgedSections {
@@ -52,14 +56,51 @@ public final class UnjudgedSections {
                 section(
                         report,
                         "Not comparable",
-                        measured -> measured.verdict() == Word.NOT_COMPARABLE && !repeatsItsService(report, measured),
+                        measured -> measured.verdict() == Word.NOT_COMPARABLE
+                                && !otherObstacles(measured).isEmpty()
+                                && !repeatsItsService(report, measured),
                         UnjudgedSections::notComparable),
+                outdatedBaselines(report),
                 new Content()
                         .indented(new Content().items("scenario", withoutBaseline))
                         .toSection("No baseline", Tone.WARNING, Prominence.PROBLEM),
                 new Content()
                         .indented(new Content().items(report.suites().isEmpty() ? "scenario" : "failure", failed))
                         .toSection("Failed", Tone.BAD, Prominence.PROBLEM));
+    }
+
+    /** One line for each baseline, however many scenarios it leaves unchecked. */
+    private static Section outdatedBaselines(ReportDocument report) {
+        Map<String, List<Measured>> byBaseline = report.measured().stream()
+                .filter(measured -> measured.verdict() == Word.NOT_COMPARABLE
+                        && unknown(measured).findAny().isPresent())
+                .collect(Collectors.groupingBy(
+                        measured -> measured.judgement().baselineName(), TreeMap::new, Collectors.toList()));
+        List<String> lines = new ArrayList<>();
+        byBaseline.forEach((baseline, scenarios) -> {
+            List<Measure> measures = scenarios.stream()
+                    .flatMap(UnjudgedSections::unknown)
+                    .distinct()
+                    .toList();
+            lines.add(IncomparabilityFormatter.outdated(measures, baseline) + " Save it again with "
+                    + BaselineNotes.renewalOption(scenarios.get(0)) + ".");
+        });
+        return new Content()
+                .indented(new Content().items(Tone.PLAIN, lines))
+                .toSection("Outdated baseline", Tone.WARNING, Prominence.PROBLEM);
+    }
+
+    private static Stream<Measure> unknown(Measured measured) {
+        return measured.judgement().obstacles().stream()
+                .flatMap(obstacle -> obstacle instanceof Verdict.Obstacle.OutdatedBaseline outdated
+                        ? outdated.measures().stream()
+                        : Stream.empty());
+    }
+
+    private static List<Verdict.Obstacle> otherObstacles(Measured measured) {
+        return measured.judgement().obstacles().stream()
+                .filter(obstacle -> !(obstacle instanceof Verdict.Obstacle.OutdatedBaseline))
+                .toList();
     }
 
     /** An obstacle to the comparison has usually prevented saving the baseline too. */
@@ -106,7 +147,7 @@ public final class UnjudgedSections {
 
     private static Content notComparable(Measured measured) {
         Content content = new Content();
-        for (Verdict.Obstacle obstacle : measured.judgement().obstacles()) {
+        for (Verdict.Obstacle obstacle : otherObstacles(measured)) {
             List<Reason> reasons = IncomparabilityFormatter.reasons(
                     obstacle, measured.judgement().baselineName());
             // a test has neither a delivery point nor --exclude

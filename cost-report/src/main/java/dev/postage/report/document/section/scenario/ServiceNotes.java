@@ -6,11 +6,9 @@ import dev.postage.report.cost.Metric;
 import dev.postage.report.document.Measured;
 import dev.postage.report.document.ReportDocument;
 import dev.postage.report.document.section.table.ServiceRows;
-import dev.postage.report.runs.RowRules;
 import dev.postage.report.runs.ServiceRow;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Says what the rows of a service under load leave out. */
 public final class ServiceNotes {
@@ -18,12 +16,11 @@ public final class ServiceNotes {
 
     public static List<String> of(ReportDocument report, Measured row) {
         Optional<String> service = report.condition(row, ServiceRow.SERVICE_ENTRY);
-        Stream<String> notes = service.isEmpty()
-                ? Stream.empty()
-                : ServiceRows.isWhole(report, row)
-                        ? Stream.concat(withoutRows(report, row).stream(), olderRules(report, row).stream())
-                        : outsideRows(report, row).stream();
-        return notes.map(note -> service.orElseThrow() + ": " + note).toList();
+        if (service.isEmpty()) {
+            return List.of();
+        }
+        Optional<String> note = ServiceRows.isWhole(report, row) ? withoutRows(report, row) : outsideRows(report, row);
+        return note.stream().map(text -> service.get() + ": " + text).toList();
     }
 
     private static Optional<String> withoutRows(ReportDocument report, Measured whole) {
@@ -31,13 +28,6 @@ public final class ServiceNotes {
                 .map(methods ->
                         "no endpoint or listener was recognised, so this is the cost of the whole service for each {n}. "
                                 + advice(methods));
-    }
-
-    private static Optional<String> olderRules(ReportDocument report, Measured whole) {
-        return report.condition(whole, RowRules.VERSION_ENTRY)
-                .filter(version -> !version.equals(Integer.toString(RowRules.CURRENT.version())))
-                .map(version -> "it has only the kinds of row that Postage knew when the baseline was saved."
-                        + " Save the baseline again to check any others.");
     }
 
     private static Optional<String> outsideRows(ReportDocument report, Measured row) {

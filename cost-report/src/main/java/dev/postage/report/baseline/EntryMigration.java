@@ -1,0 +1,139 @@
+package dev.postage.report.baseline;
+
+import dev.postage.report.baseline.Recorded.CoverageSize;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.Fingerprint;
+import dev.postage.report.runs.Items;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.ServiceRow;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Converts a scenario's entry that an earlier agent measured to today's model. An entry has no version of its own, so its content
+ * shows what it lacks. A file keeps its other entries when one is saved, so converting an entry twice must change nothing.
+ */
+final class EntryMigration {
+    /** Those without a revision, and those before the third. */
+    private static final Pattern EARLIER_AGENT = Pattern.compile("unpackaged|0\\.1\\.0-SNAPSHOT|.*\\+[12]");
+
+    /** Ends the names of the counted methods if the agent was asked to follow their tasks. */
+    private static final String FOLLOWING = " and the tasks they hand over";
+
+    /** The digests of the price tables that have only one kind of thread. */
+    private static final Set<String> WITHOUT_VIRTUAL_THREADS = Set.of("d9e9d57a", "4d02e03b");
+
+    private static final Set<String> WEAK_ENTRIES =
+            Set.of("java.util.WeakHashMap$Entry", "java.lang.ThreadLocal$ThreadLocalMap$Entry");
+
+    /** Agents with the version {@code unpackaged} counted their own 157 to 162 classes among the excluded ones. */
+    private static final long MIN_AGENT_CLASSES = 157;
+
+    private final Recorded entry;
+    private final Map<String, String> stored;
+
+    private EntryMigration(Recorded entry) {
+        this.entry = entry;
+        this.stored = entry.fingerprint().entries();
+    }
+
+    static Recorded of(Recorded entry) {
+        EntryMigration migration = new EntryMigration(entry);
+        return migration.isNeeded() ? migration.migrated() : entry;
+    }
+
+    private boolean isNeeded() {
+        return stored.containsKey(Fingerprint.SAVED_BY)
+                || EARLIER_AGENT
+                        .matcher(stored.getOrDefault(Fingerprint.AGENT_VERSION, ""))
+                        .matches();
+    }
+
+    private Recorded migrated() {
+        Fingerprint conditions = conditions();
+        return new Recorded(
+                entry.figures(),
+                coverage(),
+                conditions,
+                entry.methods(),
+                entry.types(),
+                entry.spread(),
+                limits(),
+                entry.prices(),
+                entry.lines(),
+                entry.scaling(),
+                omissions(conditions));
+    }
+
+    private Fingerprint conditions() {
+        String inside = stored.getOrDefault(Fingerprint.INSIDE, "");
+        if (!inside.endsWith(FOLLOWING)) {
+            return entry.fingerprint();
+        }
+        return entry.fingerprint()
+                .with(Map.of(Fingerprint.INSIDE, inside.replace(FOLLOWING, ""), Observations.FOLLOWED_TASKS, "true"));
+    }
+
+    private CoverageSize coverage() {
+        CoverageSize size = entry.coverage();
+        if (!"unpackaged".equals(stored.get(Fingerprint.AGENT_VERSION)) || size.excluded() < MIN_AGENT_CLASSES) {
+            return size;
+        }
+        return new CoverageSize(size.classes(), size.hidden(), size.excluded() - MIN_AGENT_CLASSES, size.failed());
+    }
+
+    /** Default limits have only ever been added, so a stored one that differs from today's is the user's. */
+    private List<DefaultLimit> limits() {
+        List<DefaultLimit> limits = new ArrayList<>(entry.defaultLimits());
+        List<MetricId> limited = limits.stream().map(DefaultLimit::metric).toList();
+        for (DefaultLimit limit :
+                DefaultProfiles.limits(entry.fingerprint(), entry.figures().metrics(), entry.spread())) {
+            if (!limited.contains(limit.metric())) {
+                limits.add(limit);
+            }
+        }
+        return limits;
+    }
+
+    private Set<Omission> omissions(Fingerprint conditions) {
+        Set<Omission> omissions = EnumSet.noneOf(Omission.class);
+        if (stored.containsKey(Fingerprint.INSIDE) && !conditions.entries().containsKey(Observations.FOLLOWED_TASKS)) {
+            omissions.add(Omission.HANDED_OVER_TASKS);
+        }
+        if (!has(MetricType.BYTES_DIRECT)) {
+            omissions.add(Omission.DIRECT_BUFFERS);
+        }
+        if (WITHOUT_VIRTUAL_THREADS.contains(entry.prices())) {
+            omissions.add(Omission.VIRTUAL_THREADS);
+        }
+        if ("work".equals(stored.get(Fingerprint.CLOCK)) && !stored.containsKey(Observations.DATE)) {
+            omissions.add(Omission.REAL_DATE);
+        }
+        if (ServiceRow.of(conditions).isPresent()
+                && stored.getOrDefault("service.rows", "1").equals("1")) {
+            omissions.add(Omission.HANDLERS);
+        }
+        // every agent that counts the rows of queries also handles the next two
+        if (!has(MetricType.SQL_ROWS) && conditions.countsRequests()) {
+            omissions.add(Omission.AWAITED_ANSWERS);
+        }
+        if (!has(MetricType.SQL_ROWS) && retainsWeakEntries()) {
+            omissions.add(Omission.STALE_ENTRIES);
+        }
+        return omissions;
+    }
+
+    private boolean has(MetricType type) {
+        return entry.figures().metrics().stream().anyMatch(metric -> metric.type() == type);
+    }
+
+    private boolean retainsWeakEntries() {
+        return Items.of(entry.figures().steady(), MetricType.RETAINED_OBJECTS.key()).keySet().stream()
+                .anyMatch(WEAK_ENTRIES::contains);
+    }
+}

@@ -1,0 +1,46 @@
+package dev.postage.report.baseline;
+
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.TimeEstimate;
+import dev.postage.report.runs.time.Work;
+import java.util.Map;
+
+/** Something that a new measurement takes into account, and a stored entry does not. */
+public enum Omission {
+    /** The tasks that the counted methods hand to other threads. */
+    HANDED_OVER_TASKS,
+    /** A request's round trips whose answers an event loop reads. */
+    AWAITED_ANSWERS,
+    /** The price of direct buffers in the estimate of time. */
+    DIRECT_BUFFERS,
+    /** That a virtual thread takes less time to start than a platform thread. */
+    VIRTUAL_THREADS,
+    /** That the stale entries of weak maps are not retained. */
+    STALE_ENTRIES,
+    /** That a program may get the real date instead of the fixed one. */
+    REAL_DATE,
+    /** The handlers and frameworks that decide which row of a service gets which work. */
+    HANDLERS;
+
+    /** Whether this makes the entry's value unfit for a comparison with that of a new measurement. */
+    public boolean affects(MetricId id, Recorded now) {
+        MetricType metric = id.type();
+        Map<String, String> conditions = now.fingerprint().entries();
+        return switch (this) {
+            case HANDED_OVER_TASKS -> conditions.containsKey(Observations.FOLLOWED_TASKS);
+            case AWAITED_ANSWERS ->
+                metric == MetricType.SOCKET_ROUND_TRIPS && id.of(now.figures().steady()) > 0;
+            case DIRECT_BUFFERS -> metric.isTime() && does(now, Work.DIRECT_BUFFER_BYTE);
+            case VIRTUAL_THREADS -> metric.isTime() && does(now, Work.VIRTUAL_THREAD_START);
+            case STALE_ENTRIES -> metric.isRetained();
+            case REAL_DATE -> conditions.getOrDefault(Observations.DATE, "").startsWith(Observations.REAL);
+            case HANDLERS -> !metric.isRetained();
+        };
+    }
+
+    private static boolean does(Recorded entry, Work work) {
+        return TimeEstimate.quantities(entry.figures().steady()).getOrDefault(work, 0L) > 0;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.postage.report.verdict;
+
+import dev.postage.report.baseline.Recorded;
+import dev.postage.report.cost.Amount;
+import dev.postage.report.cost.Cost;
+import dev.postage.report.cost.Measure;
+import dev.postage.report.cost.Metric;
+import dev.postage.report.runs.Observations;
+import dev.postage.report.runs.PlatformChange;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the values that a limit on growth needs, and that a baseline from another release of Postage cannot supply. */
+final class UnknownValues {
+    private final Recorded before;
+    private final Recorded now;
+    private final PlatformChange change;
+
+    private UnknownValues(Recorded before, Recorded now) {
+        this.before = before;
+        this.now = now;
+        this.change = new PlatformChange(before.fingerprint(), now.fingerprint());
+    }
+
+    /** @param checks made as if all of the baseline's values were known */
+    static List<Measure> of(Recorded before, Cost cost, List<LimitCheck> checks) {
+        if (!before.fingerprint().isFromOtherRelease(cost.runs().fingerprint())) {
+            return List.of();
+        }
+        return new UnknownValues(before, Recorded.of(cost)).among(checks);
+    }
+
+    private List<Measure> among(List<LimitCheck> checks) {
+        Set<Measure> unknown = new LinkedHashSet<>();
+        for (LimitCheck check : checks) {
+            if (check.limit().needsBaseline() && (isOmitted(check.limit().measure()) || isBrokenByPostage(check))) {
+                unknown.add(check.limit().measure());
+            }
+        }
+        for (Limit limit : Limit.of(now.defaultLimits())) {
+            if (!before.figures().metrics().contains(limit.measure().id()) && mayHaveGrown(limit)) {
+                unknown.add(limit.measure());
+            }
+        }
+        return List.copyOf(unknown);
+    }
+
+    private boolean isOmitted(Measure measure) {
+        return before.omissions().stream().anyMatch(omission -> omission.affects(measure.id(), now));
+    }
+
+    /** If neither the program nor the platform has changed, the growth is in how Postage counts. */
+    private boolean isBrokenByPostage(LimitCheck check) {
+        return check.outcome() == LimitCheck.Outcome.BROKEN
+                && check.before()
+                        .filter(value -> check.actual().compareTo(value) > 0)
+                        .isPresent()
+                && change.hasSameProgram()
+                && PlatformChange.between(before.fingerprint(), now.fingerprint())
+                        .isEmpty();
+    }
+
+    /** Whether a limit on a metric that the baseline lacks would be broken if the missing value was zero. */
+    private boolean mayHaveGrown(Limit limit) {
+        Measure measure = limit.measure();
+        // the report on another system lists the metrics that only one of the two can count
+        if (change.mayBeOtherSystem() || !now.figures().metrics().contains(measure.id())) {
+            return false;
+        }
+        // other threads are often busy, which only matters if an edit may have moved work there
+        if (measure.id().type().isBackground() && !isEdited()) {
+            return false;
+        }
+        Amount zero = new Amount(0, now.figures().messages());
+        return !Allowance.of((Bound.Growth) limit.bound(), zero).permits(now.lowest(measure));
+    }
+
+    /** The class path of a test has Postage's own jar, so its digest also changes with each release. */
+    private boolean isEdited() {
+        if (before.fingerprint().entries().containsKey(Observations.TEST_INPUTS)) {
+            return before.movedTo(now, Measure.steady(Metric.INSTRUCTIONS)) != 0;
+        }
+        return !change.hasSameProgram();
+    }
+}
