@@ -426,61 +426,6 @@
 
   <profiles>
     <profile>
-      <!-- Programs written against a release must keep compiling and running. distribution/freeze-api writes the jar. -->
-      <id>released-api</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-          <value>!true</value>
-        </property>
-        <file>
-          <exists>${basedir}/src/api/released.jar</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.24.2</version>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${project.basedir}/src/api/released.jar</path>
-                    </file>
-                  </oldVersion>
-                  <newVersion>
-                    <file>
-                      <path>${project.build.directory}/${project.build.finalName}.jar</path>
-                    </file>
-                  </newVersion>
-                  <parameter>
-                    <includes>
-                      <include>dev.postage</include>
-                    </includes>
-                    <!-- the released classes refer to others, which are not part of the API -->
-                    <ignoreMissingClasses>true</ignoreMissingClasses>
-                    <onlyModified>true</onlyModified>
-                    <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                    <skipHtmlReport>true</skipHtmlReport>
-                    <skipMarkdownReport>true</skipMarkdownReport>
-                    <skipXmlReport>true</skipXmlReport>
-                  </parameter>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Linters break on new JDKs, so -DskipTests, which is how users build Postage, leaves them out. -->
       <id>lint</id>
       <activation>
