@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,21 @@ class ShapesIT {
     }
 
     @Test
+    void measuresTheExampleOfTheManual() throws IOException, InterruptedException {
+        Matcher example =
+                Pattern.compile("(?s)```java\n(.*?)```").matcher(Files.readString(Path.of("..", "docs", "tests.md")));
+        assertThat(example.find()).isTrue();
+
+        Console.Ended ended = compileAndRun("SkuTest", example.group(1) + """
+                record Sku(String name, int size) {
+                    static Sku parse(String text) { return new Sku("TEA", text.charAt(4) - '0'); }
+                }""");
+
+        assertThat(ended.exitCode()).as(ended.out()).isZero();
+        assertThat(ended.bytesOf("shop.SkuTest#parses")).isEqualTo("24.0");
+    }
+
+    @Test
     void namesArgumentsTheSameWhenOneIterationRunsAlone() throws IOException, InterruptedException {
         Console.Ended all = compileAndRun("PartTest", """
                 package shop;
@@ -73,7 +90,7 @@ class ShapesIT {
         String recorded = Files.readString(baseline("PartTest"));
 
         Console.Ended second = newestJUnit()
-                .run(List.of("-Dpostage.cost=renew"), "--select-iteration=method:shop.PartTest#adds(int)[1]");
+                .run(List.of("-Dpostage.cost=save-baseline"), "--select-iteration=method:shop.PartTest#adds(int)[1]");
         assertThat(second.bytesOf("shop.PartTest#adds[#2]")).isEqualTo("416.0");
         assertThat(baseline("PartTest")).hasContent(recorded);
     }
