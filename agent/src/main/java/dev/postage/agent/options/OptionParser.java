@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 final class OptionParser {
     private static final String VALID =
             "valid keys are out (required), delivery, test, apart, requests, own, rows, snapshots, inside, "
-                    + "follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
-                    + "scaffolding, jacoco, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
+                    + "expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
+                    + "scaffolding, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
                     + "contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
@@ -112,9 +112,6 @@ final class OptionParser {
             case "rows" -> rowsVersion = OptionValues.rowsVersion(value);
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
-            // these two have no effect: tasks are always followed, and JaCoCo is never counted
-            case "follow" -> OptionValues.choice(key, value, "on", "off");
-            case "jacoco" -> OptionValues.choice(key, value, "skip", "count");
             case "expect" -> expected = OptionValues.number(key, value);
             case "metrics" -> metrics.add(value);
             case "retained" -> retained = OptionValues.choice(key, value, "on", "off");

@@ -60,11 +60,9 @@ class CallsOptionsIT {
 
     @Test
     void countsOnlyInsideAMethodAndTheTasksItHandsOver() throws IOException {
-        ChildRun inside = program()
-                .with("inside=" + PROGRAM + "#unit")
-                .with("follow=on")
-                .with("apart=on")
-                .quick();
+        ChildRun inside =
+                program().with("inside=" + PROGRAM + "#unit").with("apart=on").quick();
+
         MetricTotals below = CallsRun.of(inside, List.of(WORK, PRICES), folder).totals();
 
         assertThat(below.total(PRICES, EXIT)).isEqualTo(12);

@@ -50,7 +50,7 @@ class CoroutinesIT {
 
     @Test
     void countsWhatFollowsASuspensionAndTheDispatchesToOtherThreads() throws IOException {
-        RawCounts counts = counts(List.of("inside"), "follow=off");
+        RawCounts counts = counts(program(List.of("inside")).quick());
         assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
         assertThat(counts.fingerprint()).containsKey("program.followedTasks");
         // to Dispatchers.IO and to the pool; what runBlocking's own thread dispatches to it stays there
@@ -59,7 +59,8 @@ class CoroutinesIT {
 
     @Test
     void followingTasksAddsNeitherTheCallerNorOtherCoroutines() throws IOException {
-        RawCounts counts = counts(List.of("inside"), "follow=on");
+        // all runs load the same JDK classes, so only this one verifies them
+        RawCounts counts = counts(program(List.of("inside")).withJdkCache());
         assertThat(arrays(counts, Mark.Kind.EXIT)).isEqualTo(ARRAYS);
         assertThat(snapshot(counts, Mark.Kind.EXIT).handovers()).isEqualTo(Handovers.NONE);
         assertThat(snapshot(counts, Mark.Kind.EXIT).threads())
@@ -71,14 +72,16 @@ class CoroutinesIT {
 
     @Test
     void aCallIsOneDeliveryThatEndsWithItsResult() throws IOException {
-        RawCounts counts = counts(List.of("inside", "delivery"), "expect=9");
+        RawCounts counts =
+                counts(program(List.of("inside", "delivery")).with("expect=9").quick());
         assertThat(counts.deliveries()).isEqualTo(9);
         assertThat(arrays(counts, Mark.Kind.LAST_END)).isEqualTo(ARRAYS);
     }
 
     @Test
     void aListenersRunIsTheSumOfItsSlices() throws IOException {
-        List<PointCounts> points = counts(List.of("delivery"), "apart=on").points();
+        List<PointCounts> points =
+                counts(program(List.of("delivery")).with("apart=on").quick()).points();
         assertThat(points)
                 .extracting(point -> point.method().name(), PointCounts::runs, PointCounts::thrown)
                 .containsExactly(tuple("fails", 3L, 3L), tuple("handle", 3L, 0L), tuple("tailCall", 3L, 0L));
@@ -112,16 +115,14 @@ class CoroutinesIT {
                 .vmBytes();
     }
 
-    /** Runs the program with its three suspend functions as the values of each of these options. */
-    private RawCounts counts(List<String> keys, String option) throws IOException {
-        List<String> options = new ArrayList<>(List.of("pin=on", option));
+    /** The program with its three suspend functions as the values of each of these options. */
+    private ChildRun program(List<String> keys) {
+        List<String> options = new ArrayList<>(List.of("pin=on"));
         for (String key : keys) {
             List.of("handle", "tailCall", "fails").forEach(method -> options.add(key + "=" + PROGRAM + "#" + method));
         }
-        ChildRun run = new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of())
+        return new ChildRun(jdk, Mode.FIRST_COMPILER.flags(jdk.feature()), options, PROGRAM, List.of())
                 .keeping(cache.resolve(String.join("-", keys)));
-        // all runs load the same JDK classes, so one verifies them
-        return counts(option.equals("follow=on") ? run.withJdkCache() : run.quick());
     }
 
     private RawCounts counts(ChildRun run) throws IOException {

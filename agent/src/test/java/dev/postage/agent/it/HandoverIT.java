@@ -35,13 +35,13 @@ class HandoverIT {
         // "cold" only works as the first way
         List<String> ways = List.of("cold", "execute", "submit", "schedule", "fork", "future", "thread", "twice");
 
-        RawCounts counts = program(ways, "follow=on").withJdkCache().counts(folder);
+        RawCounts counts = program(ways).withJdkCache().counts(folder);
 
         assertThat(work(counts)).isEqualTo(ways.size() * WORK);
         assertThat(timesCounted(counts, ways))
                 .hasSameSizeAs(ways)
                 .allSatisfy((way, times) -> assertThat(times).as(way).isOne());
-        assertThat(counts.fingerprint()).doesNotContainKey("program.pendingTasks");
+        assertThat(counts.fingerprint()).containsKey("program.followedTasks").doesNotContainKey("program.pendingTasks");
     }
 
     @Tag("each-jdk")
@@ -50,24 +50,14 @@ class HandoverIT {
         List<String> ways = furtherWays();
         long worked = ways.size() * WORK;
         ways.addAll(List.of("never", "never"));
-        RawCounts counts = program(ways, "follow=on").withJdkCache().counts(folder);
+        RawCounts counts = program(ways).withJdkCache().counts(folder);
         assertThat(work(counts)).isEqualTo(worked);
         assertThat(counts.fingerprint()).containsEntry("program.pendingTasks", "2");
     }
 
-    @Tag("each-jdk")
-    @Test
-    void theOptionFollowChangesNothing() throws IOException {
-        List<String> ways = furtherWays();
-        ways.addAll(List.of("execute", "submit", "schedule", "fork", "thread", "twice"));
-        RawCounts counts = program(ways, "follow=off").quick().counts(folder);
-        assertThat(work(counts)).isEqualTo(ways.size() * WORK);
-        assertThat(counts.fingerprint()).containsKey("program.followedTasks");
-    }
-
     @Test
     void aTaskThatRunsOnTheCallersThreadIsNotHandedOver() throws IOException {
-        RawCounts counts = program(List.of("direct"), "follow=off").quick().counts(folder);
+        RawCounts counts = program(List.of("direct")).quick().counts(folder);
         assertThat(work(counts)).isEqualTo(WORK);
         assertThat(counts.fingerprint()).doesNotContainKeys("program.followedTasks", "program.pendingTasks");
     }
@@ -81,11 +71,11 @@ class HandoverIT {
         return ways;
     }
 
-    private ChildRun program(List<String> ways, String option) {
+    private ChildRun program(List<String> ways) {
         return new ChildRun(
                 jdk,
                 Mode.FIRST_COMPILER.flags(jdk.feature()),
-                List.of("pin=on", "inside=" + PROGRAM + "#handle", option),
+                List.of("pin=on", "inside=" + PROGRAM + "#handle"),
                 PROGRAM,
                 ways);
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With another agent before or after this one a program does what it does with the other one alone. */
 @Tag("ci")
@@ -49,12 +50,12 @@ class OtherAgentsIT {
         assertThat(instructions(counts, "advised")).isEqualTo(20L * instructions);
     }
 
-    @ParameterizedTest(name = "{0}{1}")
-    @CsvSource({"before, ''", "after, ''", "before, ',jacoco=count'"})
-    void neverCountsTheProbesOfJacoco(String place, String option) throws IOException {
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"before", "after"})
+    void neverCountsTheProbesOfJacoco(String place) throws IOException {
         Path out = folder.resolve("run.counts");
         String jacoco = OtherAgentKind.JACOCO.word(folder);
-        String own = own(OtherAgentKind.JACOCO, out) + option;
+        String own = own(OtherAgentKind.JACOCO, out);
         run(OtherAgentKind.JACOCO, place.equals("before") ? List.of(jacoco, own) : List.of(own, jacoco));
 
         RawCounts counts = CountsReader.read(out);
