@@ -4,7 +4,7 @@ import dev.postage.report.baseline.syntax.Escapes;
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.baseline.syntax.PerMessageFormat;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,12 +5,15 @@ import dev.postage.report.baseline.EntryRules;
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.RetainedMemory;
 import dev.postage.report.runs.TimeEstimate;
 import dev.postage.report.runs.time.Work;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -81,7 +84,11 @@ record LegacyPricing(Counts missing, Counts assumed, Counts stale) {
                         cost.runs(),
                         cost.repeats(),
                         new Spread(
-                                range.lowest().minus(removed), range.highest().minus(removed), range.jvms()))
+                                range.lowest().minus(removed), range.highest().minus(removed), range.jvms()),
+                        Optional.empty(),
+                        List.of(),
+                        LineCosts.NONE,
+                        SizeCosts.NONE)
                 .withSizes(cost.sizes());
     }
 

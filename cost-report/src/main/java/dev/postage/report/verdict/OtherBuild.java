@@ -1,7 +1,5 @@
 package dev.postage.report.verdict;
 
-import dev.postage.report.cost.Metric;
-import dev.postage.report.cost.MetricId;
 import dev.postage.report.runs.Counts;
 
 /**
@@ -13,14 +11,4 @@ import dev.postage.report.runs.Counts;
  * @param more the total increase in the JDK classes whose cost rose, over all messages
  * @param less the total decrease in the JDK classes whose cost fell, at least 0
  */
-public record OtherBuild(String java, Counts more, Counts less) {
-    /** Whether JDK classes cost the same in this metric, so that the build makes no difference. */
-    public boolean same(MetricId metric) {
-        return metric.of(more) == 0 && metric.of(less) == 0;
-    }
-
-    /** Whether the build makes no difference to a standard metric. */
-    public boolean same(Metric metric) {
-        return same((MetricId) metric);
-    }
-}
+public record OtherBuild(String java, Counts more, Counts less) {}

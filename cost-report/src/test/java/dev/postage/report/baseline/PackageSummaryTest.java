@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
@@ -29,7 +29,7 @@ final class PackageSummaryTest {
             types.put("org.mapper.part" + i + ".Step", new Allocation(1, 16));
         }
         return new Recorded(
-                new Figures(1, new Counts(packages, 0, 0), Counts.ZERO, Counts.ZERO),
+                new Figures(1, new Counts(packages, 0, 0), Counts.ZERO, Counts.ZERO, MetricId.standard()),
                 Recorded.CoverageSize.NONE,
                 new Fingerprint(new TreeMap<>(Map.of(Fingerprint.PACKAGES, "com.acme"))),
                 methods,
@@ -45,7 +45,7 @@ final class PackageSummaryTest {
         TreeMap<String, Allocation> types = new TreeMap<>(
                 Map.of("java.lang.Long", new Allocation(1, 16), "java.lang.String", new Allocation(500, 12_000)));
         return new Recorded(
-                new Figures(1, new Counts(1_000_000, 10_000, 400_000), Counts.ZERO, Counts.ZERO),
+                new Figures(1, new Counts(1_000_000, 10_000, 400_000), Counts.ZERO, Counts.ZERO, MetricId.standard()),
                 frameworks.coverage(),
                 frameworks.fingerprint(),
                 methods,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.baseline.syntax.SyntaxException;
 import dev.postage.report.cost.MetricId;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.postage.report.verdict.account;
 
 import dev.postage.report.cost.lines.MeasuredLine;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.MethodKey;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.lines.MeasuredLine;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;

@@ -102,9 +102,13 @@ final class ClassFileChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"«¦@Deprecated»", "«@Deprecated¦»", "@Deprecated«¦(forRemoval = true)»"})
+    @CsvSource({"«¦@P»", "«@P¦»", "@P«¦(1)»"})
     void noticesTheAnnotationsOfAPackage(String annotation) throws IOException {
-        assertThat(changes("package-info", annotation + " package shop; class C {}"))
+        assertThat(
+                        changes(
+                                "package-info",
+                                annotation + " package shop; import java.lang.annotation.*;"
+                                        + " @Retention(RetentionPolicy.RUNTIME) @interface P { int value() default 0; } class C {}"))
                 .contains("DECLARATION shop.package-info");
     }
 
