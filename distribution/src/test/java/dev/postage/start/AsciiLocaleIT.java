@@ -81,7 +81,7 @@ class AsciiLocaleIT {
         Path results = Files.createDirectories(postage.folder().resolve("größe" + release));
         script(environment, "merge", "größe.json", "--quiet", "--json", results.getFileName() + "/日本.json");
         assertThat(results.resolve("日本.json")).content().contains("\"Größe\"");
-        script(environment, "report", "--json", results + "/日本.json", "-o", results + "/日本.html");
+        script(environment, "report", results + "/日本.json", "-o", results + "/日本.html");
         assertThat(results.resolve("日本.html")).content().contains("Größe");
     }
 

@@ -78,7 +78,7 @@ final class TestSettings implements CommandLineArgumentProvider {
     boolean writesBaselines() {
         String effective =
                 mode.getOrElse(String.valueOf(test.getSystemProperties().get(MODE)));
-        return List.of("save-baseline", "renew", "record").contains(effective);
+        return List.of("save-baseline", "record").contains(effective);
     }
 
     @Override

@@ -225,7 +225,7 @@ final class PostagePluginIT {
         assertThat(report()).contains("TillTest#adds").doesNotContain("otherTest");
 
         writeTest("sums");
-        gradle.passes("test", "-Ppostage.cost=renew");
+        gradle.passes("test", "-Ppostage.cost=save-baseline");
         assertThat(report()).contains("TillTest#sums").doesNotContain("TillTest#adds");
         gradle.passes("test", "-Dpostage.cost=skip");
         assertThat(folder.resolve("build/postage/report.html")).doesNotExist();

@@ -10,19 +10,21 @@ enum CostMode {
     CHECK,
     SKIP,
     RECORD,
-    /** Written {@code save-baseline}, as in the commands and plugins, or {@code renew}. */
-    RENEW,
+    SAVE_BASELINE,
     COMPARE,
     PROVE;
 
     /** @throws ExtensionConfigurationException if the property has an unknown value */
     static CostMode current() {
-        String value = System.getProperty("postage.cost", "");
-        if (value.equals("save-baseline")) {
-            return RENEW;
-        }
+        return of(System.getProperty("postage.cost", ""));
+    }
+
+    static CostMode of(String value) {
         return Stream.of(values())
-                .filter(mode -> value.equals(mode == CHECK ? "" : mode.name().toLowerCase(Locale.ROOT)))
+                .filter(mode -> value.equals(
+                        mode == CHECK
+                                ? ""
+                                : mode.name().toLowerCase(Locale.ROOT).replace('_', '-')))
                 .findFirst()
                 .orElseThrow(() -> new ExtensionConfigurationException(
                         "-Dpostage.cost=" + value + " is unknown. Use save-baseline, record, skip, compare or prove."));

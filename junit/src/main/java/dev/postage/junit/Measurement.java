@@ -159,7 +159,6 @@ final class Measurement {
                 .with("name", name)
                 .with("labels", name.labels())
                 .with("delivery", body)
-                .with("follow", wanted.follow())
                 .with("real.clock", wanted.realClock())
                 .with("messages", messages())
                 .withAll(

@@ -140,7 +140,7 @@ final class TestRun implements CloseableResource, AutoCloseable {
         if (unused.isEmpty()) {
             return;
         }
-        if (CostMode.current() != CostMode.RENEW) {
+        if (CostMode.current() != CostMode.SAVE_BASELINE) {
             BuildLog.print("These baseline entries no longer match a test:\n  " + String.join("\n  ", unused)
                     + "\nRun the tests with -Dpostage.cost=save-baseline to remove them.");
             return;

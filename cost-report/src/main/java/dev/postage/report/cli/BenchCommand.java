@@ -80,10 +80,6 @@ final class BenchCommand extends LaunchingCommand {
     @Parameters(paramLabel = "FILE", description = "Results that were saved with --json, to show instead of measuring.")
     private List<Path> saved = new ArrayList<>();
 
-    /** An older way to name those files. */
-    @Option(names = "--from", paramLabel = "FILE", hidden = true)
-    private List<Path> from = new ArrayList<>();
-
     BenchCommand(Console console, Cleanup cleanup) {
         super(console, cleanup);
     }
@@ -98,7 +94,6 @@ final class BenchCommand extends LaunchingCommand {
                         + " Name a result that was saved with --json, or leave it out to measure");
             }
         }
-        saved.addAll(from);
         if (saved.isEmpty()) {
             console.requireWritable(List.of(json, markdown));
             PlainJvm jvm = new PlainJvm(

@@ -67,14 +67,6 @@ final class ReportCommand implements Callable<Integer> {
             description = "The output file. Default: report.html.")
     private Path output = Path.of("report.html");
 
-    /** An older way to name the saved result. In all other commands, this option writes one. */
-    @Option(names = "--json", paramLabel = "FILE", hidden = true)
-    private Optional<Path> json = Optional.empty();
-
-    /** In other commands, {@code --flame} writes a graph, so the help shows only the new name. */
-    @Option(names = "--flame", paramLabel = "DIR", hidden = true)
-    private Optional<Path> flamesByOldName = Optional.empty();
-
     @Option(
             names = "--link-flames",
             paramLabel = "DIR",
@@ -106,17 +98,15 @@ final class ReportCommand implements Callable<Integer> {
         if (details.isPresent()) {
             return printDetails(details.get());
         }
-        Optional<Path> linked = flames.or(() -> flamesByOldName);
-        Optional<Path> folder = linked.map(console.directory()::resolve);
+        Optional<Path> folder = flames.map(console.directory()::resolve);
         if (folder.isPresent() && !Files.isDirectory(folder.get())) {
-            throw new UsageException(linked.get() + " is not a folder. Name the folder that holds the flame graphs");
+            throw new UsageException(flames.get() + " is not a folder. Name the folder that holds the flame graphs");
         }
-        Optional<Path> named = takeSavedResult();
-        if (named.isPresent() && (json.isPresent() || takeSavedResult().isPresent())) {
+        Optional<Path> saved = takeSavedResult();
+        if (saved.isPresent() && takeSavedResult().isPresent()) {
             throw new UsageException(
                     "report reads one saved result. To combine several, or to write JSON, use 'postage merge'");
         }
-        Optional<Path> saved = json.or(() -> named);
         if (saved.isPresent() && !measuring.isEmpty()) {
             throw new UsageException("'" + measuring.get(0) + "' is for a new measurement, but " + saved.get()
                     + " is a saved one. Leave out one of them");
@@ -145,20 +135,16 @@ final class ReportCommand implements Callable<Integer> {
                 spec.commandLine(),
                 spec.parent().subcommands().get("check"),
                 spec.parent().subcommands().get("count"));
+        List<String> known = commands.stream()
+                .flatMap(line -> FailureHandler.options(line).stream())
+                // check and count would write this file, which the user probably wants to have read
+                .filter(option -> !option.equals("--json"))
+                .distinct()
+                .toList();
         for (String option : Typos.optionsIn(
                 PositionalArguments.of(spec.commandLine(), measuring).names())) {
-            if (option.startsWith("--")
-                    && commands.stream()
-                            .allMatch(line -> line.getCommandSpec().findOption(option) == null
-                                    && !line.getCommandSpec()
-                                            .negatedOptionsMap()
-                                            .containsKey(option))) {
-                throw new UsageException(Typos.message(
-                        option,
-                        commands.stream()
-                                .flatMap(line -> FailureHandler.options(line).stream())
-                                .distinct()
-                                .toList()));
+            if (option.startsWith("--") && !known.contains(option)) {
+                throw new UsageException(Typos.message(option, known));
             }
         }
     }

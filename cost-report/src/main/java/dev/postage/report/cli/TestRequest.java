@@ -76,18 +76,17 @@ final class TestRequest {
             words.add(words.size() - 1, ScenarioPlan.SIZE);
         }
         return new ScenarioPlan(
-                        value("name"),
-                        new Program(words, directory(), Inputs.NONE.passingOn(environment)),
-                        List.of(value("delivery")),
-                        all("inside"),
-                        List.of(),
-                        threads,
-                        is("real.clock") ? Clock.REAL : Clock.WORK,
-                        // a request always includes the work that it hands over
-                        is("follow") && !threads.namesRequests(),
-                        Integer.parseInt(value("inherited")),
-                        Limit.requestedMetrics(limits()))
-                .withSizes(sizes);
+                value("name"),
+                new Program(words, directory(), Inputs.NONE.passingOn(environment)),
+                List.of(value("delivery")),
+                all("inside"),
+                List.of(),
+                threads,
+                is("real.clock") ? Clock.REAL : Clock.WORK,
+                Integer.parseInt(value("inherited")),
+                Limit.requestedMetrics(limits()),
+                Optional.empty(),
+                sizes);
     }
 
     private Sizes sizes() throws IOException {

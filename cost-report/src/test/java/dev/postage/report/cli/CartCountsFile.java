@@ -74,7 +74,6 @@ final class CartCountsFile {
     }
 
     /** @param platform replaces or adds entries of the fingerprint */
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     static RawCounts file(List<PointCounts> points, CodeCounts code, Map<String, String> platform) {
         TreeMap<String, String> conditions =
                 new TreeMap<>(Map.of("java.runtime.version", "17.0.15+6", "unit.counted", "outside-intrinsics"));
@@ -92,7 +91,8 @@ final class CartCountsFile {
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                Optional.of(code));
+                Optional.of(code),
+                Optional.empty());
     }
 
     private CodeCounts code(Path folder) throws IOException {

@@ -89,7 +89,8 @@ record LargeSuite(Path folder, Shape shape, int size) {
         MethodComparison methods = new MethodComparison(edits);
         methods.add(workload(edits));
         ReportDocument report = ReportDocument.merged(Map.of("tests", ReportDocument.of(judged, false)))
-                .of(new Upgrade(List.of(), List.of(), methods.result(folder, List.of(), false, List.of())));
+                .of(Upgrade.of(List.of(), List.of())
+                        .withChanges(methods.result(folder, List.of(), false, List.of()), List.of()));
         return new Account(CommitMessages.of(Map.of("abc1234", commitMessage)).applyTo(report)).settled(false);
     }
 

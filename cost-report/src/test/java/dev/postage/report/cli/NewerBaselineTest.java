@@ -19,7 +19,6 @@ final class NewerBaselineTest {
     @ParameterizedTest
     @CsvSource({
         "count --java nowhere --save-baseline main -- -cp . Main {n}, main.txt, baseline-version 99",
-        "count --java nowhere --renew-baseline main -- -cp . Main {n}, main.txt, baseline-version 99",
         "flame --java nowhere --save-baseline main -- -cp . Main {n}, main.Main.tree, call-tree-version 99",
         "read --save-baseline main, main.tests, baseline-version 99"
     })

@@ -147,7 +147,7 @@ final class ReadCausesTest extends ReadCommandFixture {
         counts(reworded, TESTS, test -> 3_000, 0);
         check(3, "--json", "x.json");
         ReportDocument commits = ReportDocument.merged(Map.of("app", ReportDocument.read(text("x.json"))))
-                .of(new Upgrade(List.of(), List.of()));
+                .of(Upgrade.of(List.of(), List.of()));
         Files.writeString(folder.resolve("result.json"), commits.json());
 
         String out = run(3, "merge", "result.json", "--junit-xml", "x.xml").out();

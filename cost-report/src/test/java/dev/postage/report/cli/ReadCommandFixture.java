@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +42,6 @@ abstract class ReadCommandFixture {
         write(name, jdk, failed, List.of(), List.of(points));
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void write(
             String name,
             String jdk,
@@ -59,7 +59,11 @@ abstract class ReadCommandFixture {
                 List.of(),
                 List.of(),
                 points,
-                metrics);
+                metrics,
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
         Files.createDirectories(folder.resolve("target/postage"));
         CountsWriter.write(counts, folder.resolve("target/postage").resolve(name));
     }

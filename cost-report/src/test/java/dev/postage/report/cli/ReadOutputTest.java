@@ -30,7 +30,7 @@ final class ReadOutputTest extends ReadCommandFixture {
 
         Golden.matches(
                 "cli/read-merged-old.txt", run(3, "merge", stored.toString()).rawOut());
-        run(3, "report", "--json", stored.toString());
+        run(3, "report", stored.toString());
         assertThat(text("report.html")).contains("Suite.repeats", "1 fail");
     }
 
@@ -122,7 +122,7 @@ final class ReadOutputTest extends ReadCommandFixture {
                 .doesNotContain("test0");
         assertThat(text("x.md")).contains("test2999").hasSizeLessThan(MarkdownReport.MOST_BYTES);
         assertThat(read(0, "--all").out()).contains("test0\n");
-        run(0, "report", "--json", "x.json");
+        run(0, "report", "x.json");
         assertThat(text("report.html")).contains("test2999", "test0<");
     }
 

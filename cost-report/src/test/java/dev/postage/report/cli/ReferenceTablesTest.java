@@ -44,7 +44,6 @@ final class ReferenceTablesTest {
             --event What to [sample](flame-graphs.md#sampled-with-the-jit-at-work). Default: cpu.
             --exact Require [identical counts](not-exact.md#numbers-that-vary) in all JVMs.
             --flight-recorder Prefer [Flight Recorder](flame-graphs.md#sampled-with-the-jit-at-work).
-            --follow Has no effect: --inside always counts the [work handed over](reading-results.md#work-handed-over).
             --hot Mark a [hot method](hot-methods.md); can be repeated.
             --include Copy [files that Git ignores](compare.md#which-files-are-used); can be repeated.
             --jobs How many scenarios to [measure in parallel](configuration.md#parallel-scenarios).

@@ -148,8 +148,15 @@ final class ReviewOutputTest {
     }
 
     private void write(Measured... scenarios) throws IOException {
-        ReportDocument report =
-                new ReportDocument(ReportDocument.SCHEMA, 3, Map.of(), List.<Entry>of(scenarios), List.of());
+        ReportDocument report = new ReportDocument(
+                ReportDocument.SCHEMA,
+                3,
+                Map.of(),
+                List.<Entry>of(scenarios),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         Files.writeString(module.resolve("result.json"), report.json());
     }
 
@@ -164,7 +171,6 @@ final class ReviewOutputTest {
                 Optional.empty());
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private Measured failed(String name, LineCost... lines) {
         return new Measured(
                 name,
@@ -179,6 +185,16 @@ final class ReviewOutputTest {
                 breach.fresh(),
                 breach.metricDetails(),
                 Optional.of(new SourceLines(
-                        new Culprits(List.of(lines), true, false), List.of(), Map.of(), false, Optional.empty())));
+                        new Culprits(List.of(lines), true, false),
+                        List.of(),
+                        Map.of(),
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        false)),
+                Optional.empty());
     }
 }

@@ -55,6 +55,7 @@ final class TyposTest {
             check --no-line       | Did you mean '--no-lines'?
             check --mode fats     | 'fats' is not one of xint, fast. Did you mean 'fast'?
             comapre               | unknown command 'comapre'. Did you mean 'compare'?
+            report --json a.json  | unknown option '--json'
             check raw             | 'raw' is not a number of messages. To select a scenario, use --scenario NAME
             """)
     void saysWhatWasMeant(String command, String message) {

@@ -3,6 +3,8 @@ package dev.postage.report.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cli.session.Console;
+import dev.postage.report.cli.session.Progress;
+import dev.postage.report.cli.session.SummaryLine;
 import dev.postage.report.cost.MetricType;
 import dev.postage.report.launch.Cleanup;
 import dev.postage.report.sample.Golden;
@@ -52,8 +54,6 @@ final class UsageTest {
             "bench-code --baseline main --no-baseline",
             "bench-code --baseline a/b",
             "bench-code --save-baseline ../x",
-            "bench-code --renew-baseline main",
-            "bench-code --renew-baseline main --save-baseline other",
             "bench-code --repeat 0",
             "bench-code --prove --repeat 1",
             "bench-code --mode quick",
@@ -103,15 +103,14 @@ final class UsageTest {
             "flame 10 20 -- app.Main {n}",
             "flame -- app.Main",
             "flame --at 1,10,30 -- app.Main {n}",
-            "report -o page.html --json nowhere.json",
-            "report -o page.html --json postage.yaml",
-            "report -o page.html --json postage.yaml --scenario raw",
-            "report -o page.html --flame nowhere",
+            "report -o page.html nowhere.json",
+            "report -o page.html postage.yaml",
+            "report -o page.html postage.yaml --scenario raw",
+            "report -o page.html --link-flames nowhere",
             "report -o page.html --scenario nothing*",
             "report -o page.html --bar",
-            "report --json result.json -- app.Main {n}",
+            "report result.json -- app.Main {n}",
             "report result.json other.json",
-            "report result.json --json other.json",
             "report result.json -o result.json",
             "report raw",
             "bench 1000",
@@ -278,7 +277,9 @@ final class UsageTest {
                 false,
                 false,
                 Map.of(),
-                folder);
+                folder,
+                new SummaryLine(),
+                new Progress());
         assertThat(Postage.execute(console, new Cleanup(), "--help")).isEqualTo(ExitCode.FAILED.code());
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .isEqualTo(

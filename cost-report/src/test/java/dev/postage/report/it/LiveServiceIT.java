@@ -96,7 +96,7 @@ final class LiveServiceIT {
                 .endsWith(" 60\n");
         run(0, "read load --baseline main");
         run(3, "read load --limit *:" + CALLS + "<=2");
-        run(0, "report --json load.json");
+        run(0, "report load.json");
     }
 
     private void assertConcurrentSnapshotsAreComplete() throws Exception {

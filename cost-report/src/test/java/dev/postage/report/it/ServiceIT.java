@@ -90,7 +90,7 @@ final class ServiceIT {
     void dropsAVanishedEndpointFromARenewedBaseline() throws Exception {
         useBaseline();
 
-        run("count", curl("books"), "--renew-baseline", "main", "--no-lines").ends(0);
+        run("count", curl("books"), "--save-baseline", "main", "--no-lines").ends(0);
         assertThat(saved()).containsOnlyKeys("books", "books (background)", "books POST /books");
     }
 

@@ -172,7 +172,7 @@ final class UnknownConsumerIT {
                 .contains("3 pass", "Save the baseline again")
                 .doesNotContain("subscribe");
 
-        count("--delivery", "shop.Shop#ship", "--no-lines", "--renew-baseline", "main")
+        count("--delivery", "shop.Shop#ship", "--no-lines", "--save-baseline", "main")
                 .ends(0);
         assertThat(saved()).containsKeys("shop.Shop shop.Shop.main.subscribe", "shop.Shop shop.Shop.ship");
     }

@@ -71,11 +71,6 @@ public final class ProgramOptions {
     private List<String> inside = new ArrayList<>();
 
     @Option(
-            names = "--follow",
-            description = "Has no effect: --inside always counts the tasks that its methods hand over.")
-    private boolean follow;
-
-    @Option(
             names = "--exclude",
             paramLabel = "GLOB",
             description = "Classes to exclude from counting; can be repeated.")
@@ -174,7 +169,7 @@ public final class ProgramOptions {
         if (load.isPresent()) {
             return service(name, program, load.get());
         }
-        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK, follow);
+        return new ScenarioPlan(name, program, deliveryPoints, inside, excluded, chosenThreads(), Clock.WORK);
     }
 
     /** Ends an error about words that name no code, as those for Maven or Gradle do not. */
@@ -197,7 +192,7 @@ public final class ProgramOptions {
                     "--delivery and --inside do not apply to JMH: select benchmarks with a regular expression after its main class or jar");
         }
         checkAscending();
-        return new ScenarioPlan(name, jmh, List.of(), List.of(), excluded, chosenThreads(), Clock.WORK, follow);
+        return new ScenarioPlan(name, jmh, List.of(), List.of(), excluded, chosenThreads(), Clock.WORK);
     }
 
     /** Only the commands that can measure a service have its options. */
@@ -210,7 +205,7 @@ public final class ProgramOptions {
     }
 
     private ScenarioPlan service(String name, Program program, Load load) {
-        for (String option : List.of("--inside", "--follow", "--threads", "--clock")) {
+        for (String option : List.of("--inside", "--threads", "--clock")) {
             if (isGiven(option)) {
                 throw new UsageException(option
                         + " cannot be combined with --load: a service runs on the real clock, and each request is counted in full."

@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,10 +63,6 @@ public final class ReportOptions {
             description =
                     "Save the costs as this baseline: a text file in baselines/, to be committed. If it exists, this also shows what has changed, unless --baseline does.")
     private Optional<String> savedBaseline = Optional.empty();
-
-    /** An older name of {@code --save-baseline}, which requires that the baseline exists. */
-    @Option(names = "--renew-baseline", paramLabel = "NAME", hidden = true)
-    private Optional<String> renewedBaseline = Optional.empty();
 
     @Option(
             names = "--json",
@@ -123,9 +118,7 @@ public final class ReportOptions {
 
     /** Makes {@code --lines} the default if there is nothing to check or save. */
     public void showLinesUnlessChecking() {
-        if (limits.isEmpty()
-                && !baseline.isNamed()
-                && Stream.of(savedBaseline, renewedBaseline, lines).allMatch(Optional::isEmpty)) {
+        if (limits.isEmpty() && !baseline.isNamed() && savedBaseline.isEmpty() && lines.isEmpty()) {
             lines = Optional.of(true);
         }
     }
@@ -154,7 +147,7 @@ public final class ReportOptions {
 
     /** Saving a baseline accepts today's costs, so it compares only if it is asked to. */
     private boolean choosesBaseline() {
-        return baseline.isOpen() && savedBaseline.isEmpty() && renewedBaseline.isEmpty();
+        return baseline.isOpen() && savedBaseline.isEmpty();
     }
 
     /**
@@ -168,14 +161,10 @@ public final class ReportOptions {
         List<String> scenarios = plans.stream().anyMatch(ScenarioPlan::isService)
                 ? List.of()
                 : plans.stream().map(ScenarioPlan::name).toList();
-        if (renewedBaseline.isPresent() && (baseline.isNamed() || savedBaseline.isPresent())) {
-            throw new UsageException("--renew-baseline and " + (baseline.isNamed() ? "--baseline" : "--save-baseline")
-                    + " cannot be combined: renewing already compares and saves");
-        }
         List<ScopedLimit> parsed =
                 limits.stream().map(text -> Requests.limit(text, scenarios)).toList();
         Requests.requireSizes(parsed, plans);
-        Optional<String> saved = renewedBaseline.or(() -> savedBaseline).map(Requests::baselineName);
+        Optional<String> saved = savedBaseline.map(Requests::baselineName);
         Optional<String> chosen = baseline.choose(usable, session.console());
         Optional<BaselineFile> compared = Optional.empty();
         if (chosen.isPresent()) {
@@ -193,8 +182,7 @@ public final class ReportOptions {
                 writer(session.console()).showingLines(lines.orElse(false)),
                 baselines,
                 saved,
-                renewedBaseline.isPresent()
-                        || (compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get())),
+                compared.isEmpty() && saved.isPresent() && replaces(baselines, saved.get()),
                 noAdvice());
         return new Gate(
                 session,

@@ -64,7 +64,6 @@ record BaselineConditions(Optional<BaselineFile> baseline) {
                 plan.excluded(),
                 plan.threads(),
                 plan.clock(),
-                plan.follows(),
                 plan.inherited(),
                 plan.metrics(),
                 plan.load().map(load -> new Load(load.command(), load.ready(), rows)),

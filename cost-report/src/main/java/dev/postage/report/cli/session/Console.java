@@ -44,16 +44,6 @@ public record Console(
         environment = Map.copyOf(environment);
     }
 
-    public Console(
-            PrintStream out,
-            PrintStream err,
-            boolean outIsTerminal,
-            boolean errIsTerminal,
-            Map<String, String> environment,
-            Path directory) {
-        this(out, err, outIsTerminal, errIsTerminal, environment, directory, new SummaryLine(), new Progress());
-    }
-
     /** The console of this process. It writes UTF-8 in every locale. */
     public static Console ofProcess() {
         Progress progress = new Progress();

@@ -70,14 +70,16 @@ public record Gate(
      */
     public WrittenReport measure(ScenarioPlan plan, Expectation expectation, MessageCount messages)
             throws LaunchException, IOException, InterruptedException {
-        PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), expectation), plan, List.of());
+        PlannedScenario scenario =
+                new PlannedScenario(Scenario.of(plan.name(), expectation), plan, List.of(), List.of());
         Request request = new Request(
                 List.of(adapted(scenario, Optional.empty())),
                 series(messages.deliveries()),
                 1,
                 Owners.standard(),
                 judge(),
-                ratchet);
+                ratchet,
+                true);
         writer.requireWritable();
         constrain(messages, plan.name());
         return measure(request, messages, Session.PROGRAM_TIME_LIMIT, Optional.empty());

@@ -3,7 +3,6 @@ package dev.postage.report.cli.session;
 import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Recorded;
-import dev.postage.report.config.selection.UsageException;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.document.Account;
 import dev.postage.report.document.ReportDocument;
@@ -29,7 +28,7 @@ import java.util.Set;
  * Writes the report of a measurement, and saves its costs as a baseline if the user asked for that.
  *
  * @param baseline the name to save the costs under
- * @param renews whether that baseline must exist, and its changes are shown
+ * @param renews whether to show how the costs differ from those that they replace
  * @param noAdvice the lines and methods whose waste is left out
  */
 public record ReportWriter(
@@ -38,17 +37,11 @@ public record ReportWriter(
     /**
      * Fails early, before anything is measured.
      *
-     * @throws UsageException if the baseline to renew does not exist
      * @throws IOException if one of the files could not be written
      */
     public void requireWritable() throws IOException {
         if (baseline.isPresent()) {
-            String name = baseline.get();
-            if (renews && !baselines.read(name).exists()) {
-                throw new UsageException(
-                        "there is no baseline '" + name + "' to renew: create it with --save-baseline " + name);
-            }
-            baselines.requireWritable(name);
+            baselines.requireWritable(baseline.get());
         }
         writer.requireWritable();
     }

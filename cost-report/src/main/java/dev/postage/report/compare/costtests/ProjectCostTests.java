@@ -59,7 +59,7 @@ public final class ProjectCostTests {
         for (BuiltModule module : tests.keySet()) {
             deleteBaselines(module, checkout);
         }
-        checkout.run(WHY, base, TestSelection.costTests(tests.keySet(), classes(tests), "renew"))
+        checkout.run(WHY, base, TestSelection.costTests(tests.keySet(), classes(tests), "save-baseline"))
                 .breakdown()
                 .ifPresent(why -> notes.add("The tests of " + before + " did not finish: " + why));
         for (BuiltModule module : tests.keySet()) {

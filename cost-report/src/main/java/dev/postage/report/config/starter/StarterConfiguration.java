@@ -196,9 +196,6 @@ public record StarterConfiguration(ScenarioPlan plan, long messages, Optional<Cl
             lines.add("delivery: " + values(plan.deliveryPoints()) + "  # one call handles one message");
         }
         add(lines, "inside", plan.inside());
-        if (plan.follows()) {
-            lines.add("follow: true");
-        }
         if (!plan.threads().isByDeliveries()) {
             add(
                     lines,

@@ -175,7 +175,7 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
     }
 
     boolean saves(Optional<TestEntry> entry) {
-        return mode == TestMode.RENEW || (entry.isEmpty() && maySave());
+        return mode == TestMode.SAVE_BASELINE || (entry.isEmpty() && maySave());
     }
 
     private boolean maySave() {
@@ -191,7 +191,7 @@ public record BaselinePolicy(AnnotatedTest test, TestMode mode, TestBaselines ba
 
     /** The JVM options that the test needs, or else the options of the entry that it is compared with. */
     List<String> settings(Optional<TestEntry> entry) {
-        return !test.settings().isEmpty() || mode == TestMode.RENEW
+        return !test.settings().isEmpty() || mode == TestMode.SAVE_BASELINE
                 ? test.settings()
                 : entry.map(TestEntry::settings).orElse(List.of());
     }

@@ -7,13 +7,13 @@ public enum TestMode {
     /** Like {@link #CHECK}, but save a missing baseline on a build server too. */
     RECORD,
     /** Replace the baseline. */
-    RENEW,
+    SAVE_BASELINE,
     /** Like {@link #RECORD}, but never in a shared JVM. For {@code postage upgrade}. */
     COMPARE,
     /** Like {@link #CHECK}, with a separate JVM for each number of messages. */
     PROVE;
 
     boolean savesOnBuildServers() {
-        return this == RECORD || this == RENEW || this == COMPARE;
+        return this == RECORD || this == SAVE_BASELINE || this == COMPARE;
     }
 }

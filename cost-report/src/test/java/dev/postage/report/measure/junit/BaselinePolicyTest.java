@@ -56,9 +56,9 @@ final class BaselinePolicyTest {
         check(ADDS, TestMode.CHECK, 100, 1);
 
         assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2))).isInstanceOf(Verdict.Breach.class);
-        assertThat(check(ADDS, TestMode.RENEW, 100, 2).replaced()).isPresent();
+        assertThat(check(ADDS, TestMode.SAVE_BASELINE, 100, 2).replaced()).isPresent();
         assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2))).isInstanceOf(Verdict.Pass.class);
-        assertThat(check(ADDS, TestMode.RENEW, 100, 2).replaced()).isEmpty();
+        assertThat(check(ADDS, TestMode.SAVE_BASELINE, 100, 2).replaced()).isEmpty();
     }
 
     @Test
@@ -78,7 +78,7 @@ final class BaselinePolicyTest {
         assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 1, "objects<=103"))).isInstanceOf(Verdict.Pass.class);
         assertThat(verdict(check(ADDS, TestMode.CHECK, 100, 2, "objects<=103"))).isInstanceOf(Verdict.Breach.class);
 
-        TestOutcome renewal = check(ADDS, TestMode.RENEW, 100, 3, "objects<=103");
+        TestOutcome renewal = check(ADDS, TestMode.SAVE_BASELINE, 100, 3, "objects<=103");
         assertThat(renewal.saved()).isEmpty();
         assertThat(((Judged) renewal.result()).grown())
                 .extracting(growth -> growth.method().name())

@@ -32,7 +32,7 @@ final class InputReaderTest {
             a parameter type     | true  | class T { void m(int p, B q) {} } class B { int f = #; }
             a name in a string   | true  | class T { String f = "B.make"; } class B { int f = #; }
             a computed name      | true  | class T { T(String p) throws Exception { Class.forName(p); } } class B { int f = #; }
-            an annotated class   | true  | class T {} @Deprecated class B# {}
+            an annotated class   | true  | class T {} @FunctionalInterface interface B# { void m(); }
             an implementation    | true  | class T { B f; } interface B {} class BImpl implements B { int f = #; }
             an unrelated class   | false | class T {} class B { int f = #; }
             a new class          | false | class T {} class B# {}

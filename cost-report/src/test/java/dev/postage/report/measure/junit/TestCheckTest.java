@@ -81,7 +81,7 @@ final class TestCheckTest {
         assertThat(ownJvms).isZero();
         assertThat(folder.resolve("till.txt")).hasContent(saved);
 
-        mode = TestMode.RENEW;
+        mode = TestMode.SAVE_BASELINE;
         check(USUAL, USUAL);
         assertThat(folder.resolve("till.txt")).hasContent(saved.replace("original", "edited"));
     }
@@ -163,7 +163,7 @@ final class TestCheckTest {
     void theSharedTotalsAreOnlySavedIfTheyDifferAndAreKeptWhileTheyMatch() throws Exception {
         check(USUAL, USUAL);
         assertThat(folder.resolve("till.txt")).content().doesNotContain("testShared");
-        mode = TestMode.RENEW;
+        mode = TestMode.SAVE_BASELINE;
 
         check(new Work(100, 10_300, 102), USUAL);
         String saved = Files.readString(folder.resolve("till.txt"));
@@ -250,7 +250,7 @@ final class TestCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PROVE", "COMPARE", "RENEW"})
+    @ValueSource(strings = {"PROVE", "COMPARE", "SAVE_BASELINE"})
     void strictModesAlwaysUseASeparateJvm(TestMode strict) throws Exception {
         check(USUAL, USUAL);
         mode = strict;

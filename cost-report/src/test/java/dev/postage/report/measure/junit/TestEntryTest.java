@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Figures;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
@@ -102,7 +103,7 @@ final class TestEntryTest {
             methods.put(new MethodKey("shop.Till", method, "()V"), counts);
         }
         return new Recorded(
-                new Figures(1, counts, counts, counts),
+                new Figures(1, counts, counts, counts, MetricId.standard()),
                 new Recorded.CoverageSize(0, 0, 0, 0),
                 conditions(inside, flags),
                 methods,
