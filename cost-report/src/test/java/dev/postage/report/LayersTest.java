@@ -151,7 +151,7 @@ final class LayersTest {
                 .and(not(equivalentTo(Serial.class)));
         noClasses()
                 .that()
-                .resideInAnyPackage(packages("runs..", "cost..", "lines", "verdict.."))
+                .resideInAnyPackage(packages("runs..", "cost..", "verdict.."))
                 .and()
                 // These read the counts file, the price list and the table of libraries.
                 .haveNameNotMatching(".*\\.(RunFile|Prices|LibraryApi)")
@@ -204,8 +204,6 @@ final class LayersTest {
     }
 
     private static String layer(JavaClass type) {
-        String folder = type.getPackageName().substring(ROOT.length()).replaceFirst("\\..*", "");
-        // The released API keeps RecordedLine outside its layer's folder.
-        return folder.equals("lines") ? "cost" : folder;
+        return type.getPackageName().substring(ROOT.length()).replaceFirst("\\..*", "");
     }
 }

@@ -30,18 +30,6 @@ public final class PathCounts {
     private final Map<Integer, List<MetricCount>> extra;
 
     /**
-     * @param thread name of the threads
-     * @param callers for each path, the index of its caller's path, which is lower; -1 for a thread's first method
-     * @param methods for each path its last method, an index into {@link RawCounts#methods()}, or
-     *     {@link #LIMIT_REACHED}
-     * @param numbers for each path {@link #NUMBERS} numbers: instructions at the three marks, then blocks, then bytes;
-     *     the arrays are not copied
-     */
-    public PathCounts(String thread, int[] callers, int[] methods, long[] numbers) {
-        this(thread, callers, methods, numbers, Map.of());
-    }
-
-    /**
      * Paths with extra metrics.
      *
      * @param extra by {@code MARKS * path + mark}, where the three marks are numbered 0 to 2; without empty lists

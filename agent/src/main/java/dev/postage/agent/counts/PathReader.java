@@ -1,5 +1,7 @@
 package dev.postage.agent.counts;
 
+import java.util.Map;
+
 /** Reads a block of call paths, and checks every index in it. */
 final class PathReader {
     /** Octets a path has at least: two indexes and its numbers. */
@@ -27,7 +29,7 @@ final class PathReader {
                 numbers[place] = k % 3 == 0 ? payload.number("a count") : next(numbers[place - 1]);
             }
         }
-        return new PathCounts(thread, callers, methods, numbers);
+        return new PathCounts(thread, callers, methods, numbers, Map.of());
     }
 
     private int caller(int path) throws CountsFormatException {

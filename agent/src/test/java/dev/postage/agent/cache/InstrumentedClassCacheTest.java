@@ -8,8 +8,7 @@ import dev.postage.agent.instrument.ClassInstrumenter;
 import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
-import dev.postage.agent.instrument.plan.DeliveryPoints;
-import dev.postage.agent.instrument.plan.TestMethods;
+import dev.postage.agent.instrument.plan.SampleDeliveryPoints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -239,7 +238,7 @@ class InstrumentedClassCacheTest {
 
     private static InstrumentedClass instrumented(Class<?> type) throws IOException {
         return new ClassInstrumenter(
-                        new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
+                        SampleDeliveryPoints.none(),
                         CountingUnit.INSTRUCTIONS,
                         CounterLayout.PAGES,
                         false,

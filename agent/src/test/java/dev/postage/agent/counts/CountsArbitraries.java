@@ -233,7 +233,8 @@ final class CountsArbitraries {
                                         .map(i -> callers.get(i) % (i + 1) - 1)
                                         .toArray(),
                                 last.stream().mapToInt(Integer::intValue).toArray(),
-                                numbers.stream().mapToLong(Long::longValue).toArray())));
+                                numbers.stream().mapToLong(Long::longValue).toArray(),
+                                Map.of())));
     }
 
     private static List<MethodName> methodNames(List<String> classNames, String name, String descriptor) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,7 +72,6 @@ class CountsWriterTest {
                 .isInstanceOf(IOException.class);
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static RawCounts withThread(long instructions, int firstMethod, int secondMethod) {
         RawCounts sample = SampleCounts.version1();
         ThreadCounts thread = new ThreadCounts(
@@ -88,6 +88,14 @@ class CountsWriterTest {
                 sample.coverage(),
                 sample.methods(),
                 sample.types(),
-                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(thread))));
+                List.of(new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(thread))),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,7 +73,6 @@ class ExtraCountsTest {
                 .withMessageContaining(message);
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private static RawCounts sample(List<MetricCount> extra) {
         RawCounts plain = SampleCounts.version1();
         List<MethodCounts> methods = List.of(new MethodCounts(0, 1, 0, 0), new MethodCounts(2, 3, 0, 0, extra));
@@ -96,6 +96,10 @@ class ExtraCountsTest {
                 List.of(
                         new PointCounts("app.One", test, 1, 0, none, none, none, none),
                         new PointCounts("app.Two", test, 2, 0, first, none, none, highest, "source name")),
-                List.of(new CountedMetric("calls(a.B#m)", ""), new CountedMetric("calls(c.D#n)", "No such class.")));
+                List.of(new CountedMetric("calls(a.B#m)", ""), new CountedMetric("calls(c.D#n)", "No such class.")),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

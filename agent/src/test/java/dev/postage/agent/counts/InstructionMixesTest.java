@@ -38,7 +38,6 @@ class InstructionMixesTest {
         }
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     private Path written(InstructionMix mix) throws IOException {
         Path file = folder.resolve("counts");
         CountsWriter.write(
@@ -54,7 +53,9 @@ class InstructionMixesTest {
                         List.of(),
                         List.of(),
                         Optional.empty(),
-                        List.of(mix)),
+                        List.of(mix),
+                        Optional.empty(),
+                        Optional.empty()),
                 file);
         return file;
     }

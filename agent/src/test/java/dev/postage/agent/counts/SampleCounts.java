@@ -3,13 +3,13 @@ package dev.postage.agent.counts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The counts that stand in the files kept as test data; never change them, the files hold exactly these. */
 final class SampleCounts {
     private SampleCounts() {}
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     static RawCounts version1() {
         return new RawCounts(
                 new TreeMap<>(Map.of("agent", "0.1.0", "jdk", "17.0.15+6", "umlaut", "äöü €")),
@@ -31,11 +31,18 @@ final class SampleCounts {
                         new Snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 1), List.of()),
                         new Snapshot(new Mark(Mark.Kind.DELIVERY_END, 1), List.of(main(100))),
                         new Snapshot(new Mark(Mark.Kind.LAST_END, 2), List.of(main(200))),
-                        new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(main(5_000_000_000L), virtual()))));
+                        new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(main(5_000_000_000L), virtual()))),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** As version 1 has them since costs of delivery points are told apart. */
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     static RawCounts points() {
         RawCounts before = version1();
         PointCounts.Cost none = new PointCounts.Cost(0, 0, 0);
@@ -66,11 +73,15 @@ final class SampleCounts {
                                 new PointCounts.Cost(900, 9, 240),
                                 new PointCounts.Cost(210, 4, 96),
                                 new PointCounts.Cost(100, 2, 48),
-                                new PointCounts.Cost(110, 2, 48))));
+                                new PointCounts.Cost(110, 2, 48))),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Some thousand names, and a snapshot in which each of them has counts. */
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     static RawCounts large() {
         int names = 3_000;
         List<MethodName> methods = new ArrayList<>();
@@ -93,7 +104,15 @@ final class SampleCounts {
                 types,
                 List.of(
                         new Snapshot(new Mark(Mark.Kind.DELIVERY_END, 1), List.of(thread)),
-                        new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(thread))));
+                        new Snapshot(new Mark(Mark.Kind.EXIT, 0), List.of(thread))),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static ThreadCounts main(long instructions) {

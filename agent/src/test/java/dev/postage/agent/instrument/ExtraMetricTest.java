@@ -11,7 +11,7 @@ import dev.postage.agent.instrument.metric.MetricEmitter;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
-import dev.postage.agent.instrument.plan.TestMethods;
+import dev.postage.agent.instrument.plan.SampleDeliveryPoints;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.ClassSites;
 import dev.postage.agent.sites.MetricSite;
@@ -37,7 +37,7 @@ class ExtraMetricTest {
     void onlyMethodsThatCountAMetricGetASlot() throws Exception {
         byte[] classFile = classFile();
         ClassMetrics metrics = ClassMetrics.of(List.of(new BytesWritten(), new Locks()), NAME, classFile);
-        DeliveryPoints none = new DeliveryPoints(List.of(), List.of(), TestMethods.NONE);
+        DeliveryPoints none = SampleDeliveryPoints.none();
         InstrumentedClass instrumented = new ClassInstrumenter(
                         none, CountingUnit.INSTRUCTIONS, CounterLayout.PAGES, false, false, List.of())
                 .instrument(classFile, metrics);

@@ -9,7 +9,7 @@ import dev.postage.agent.instrument.metric.ProbedClass;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
-import dev.postage.agent.instrument.plan.TestMethods;
+import dev.postage.agent.instrument.plan.SampleDeliveryPoints;
 import dev.postage.agent.sites.BuiltInMetric;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ class InstructionHookTest {
     @ParameterizedTest(name = "by call path: {0}")
     @ValueSource(booleans = {false, true})
     void aProbeSeesEveryKindOfInstruction(boolean byPath) throws IOException {
-        DeliveryPoints none = new DeliveryPoints(List.of(), List.of(), TestMethods.NONE);
+        DeliveryPoints none = SampleDeliveryPoints.none();
         InstrumentedClass instrumented = new ClassInstrumenter(
                         none,
                         CountingUnit.INSTRUCTIONS,

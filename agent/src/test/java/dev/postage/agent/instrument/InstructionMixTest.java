@@ -8,7 +8,7 @@ import dev.postage.agent.counts.InstructionMix.Shape;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
-import dev.postage.agent.instrument.plan.TestMethods;
+import dev.postage.agent.instrument.plan.SampleDeliveryPoints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -88,7 +88,7 @@ class InstructionMixTest {
     }
 
     private static InstructionMix mix(String className, String method) {
-        DeliveryPoints none = new DeliveryPoints(List.of(), List.of(), TestMethods.NONE);
+        DeliveryPoints none = SampleDeliveryPoints.none();
         try (InputStream in = ClassLoader.getSystemResourceAsStream(className + ".class")) {
             return new ClassInstrumenter(none, CountingUnit.INSTRUCTIONS, CounterLayout.PAGES, false, false, List.of())
                     .instrument(in.readAllBytes()).sites().sites().methods().stream()

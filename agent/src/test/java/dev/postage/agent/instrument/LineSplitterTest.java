@@ -6,9 +6,8 @@ import dev.postage.agent.counts.SourceSite;
 import dev.postage.agent.instrument.metric.ClassMetrics;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
-import dev.postage.agent.instrument.plan.DeliveryPoints;
 import dev.postage.agent.instrument.plan.Detail;
-import dev.postage.agent.instrument.plan.TestMethods;
+import dev.postage.agent.instrument.plan.SampleDeliveryPoints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -21,12 +20,7 @@ import org.junit.jupiter.api.Test;
 
 final class LineSplitterTest {
     private final ClassInstrumenter instrumenter = new ClassInstrumenter(
-            new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
-            CountingUnit.INSTRUCTIONS,
-            CounterLayout.PATHS,
-            false,
-            false,
-            List.of());
+            SampleDeliveryPoints.none(), CountingUnit.INSTRUCTIONS, CounterLayout.PATHS, false, false, List.of());
 
     @Test
     void aMethodWithoutRoomLosesOnlyItsLines() {

@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.postage.agent.instrument.ClassInstrumenter;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
-import dev.postage.agent.instrument.plan.DeliveryPoints;
-import dev.postage.agent.instrument.plan.TestMethods;
+import dev.postage.agent.instrument.plan.SampleDeliveryPoints;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import net.bytebuddy.jar.asm.ClassReader;
@@ -25,12 +24,7 @@ class OtherDescriptorsTest {
             List.of("()V", "(I)I", "(J)J", "(D)D", "(Ljava/lang/Object;)I", "(IJ)Ljava/lang/Object;", "([I[J)[J");
 
     private final ClassInstrumenter instrumenter = new ClassInstrumenter(
-            new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
-            CountingUnit.INSTRUCTIONS,
-            CounterLayout.PAGES,
-            true,
-            true,
-            Probes.all());
+            SampleDeliveryPoints.none(), CountingUnit.INSTRUCTIONS, CounterLayout.PAGES, true, true, Probes.all());
 
     @ParameterizedTest
     @CsvSource({

@@ -21,11 +21,6 @@ public final class Sections {
         over(0, scan.octets().length());
     }
 
-    /** Rewinds to the start of the message that was scanned last. */
-    public void restart() {
-        over(0, scan.octets().length());
-    }
-
     /** Rewinds to the start of the body, and limits the iteration to the body. */
     public void restartAtBody() {
         over(scan.offset(scan.body()), scan.bareTo());

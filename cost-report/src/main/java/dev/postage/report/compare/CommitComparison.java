@@ -266,12 +266,13 @@ final class CommitComparison {
         List<BuiltModule> modules = checkout.modules(now);
         findings.finish(
                 part,
-                new Upgrade(
-                        changes.list(artifact -> modules.stream()
-                                .anyMatch(module -> module.declared().contains(artifact))),
-                        Stream.concat(changes.notes().stream(), checkout.notes().stream())
-                                .toList(),
-                        methods.map(all -> all.result(modules, options)).orElse(List.of())));
+                Upgrade.of(
+                                changes.list(artifact -> modules.stream()
+                                        .anyMatch(module -> module.declared().contains(artifact))),
+                                Stream.concat(changes.notes().stream(), checkout.notes().stream())
+                                        .toList())
+                        .withChanges(
+                                methods.map(all -> all.result(modules, options)).orElse(List.of()), List.of()));
     }
 
     private List<Jar> jars(Commit commit) {

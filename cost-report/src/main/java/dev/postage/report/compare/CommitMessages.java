@@ -31,7 +31,7 @@ public record CommitMessages(List<AcceptLine> lines, List<String> warnings) {
         acceptor.unused()
                 .forEach(line -> notes.add("The " + AcceptLine.KEY + " line for " + quoted(line.cause()) + " in commit "
                         + line.commit() + " matches nothing that grew beyond a limit."));
-        Upgrade upgrade = comparison.upgrade().orElse(new Upgrade(List.of(), List.of()));
+        Upgrade upgrade = comparison.upgrade().orElse(Upgrade.of(List.of(), List.of()));
         notes.addAll(upgrade.notes());
         ReportDocument accepted = acceptor.accepted();
         return accepted.of(accepted.upgrade().orElse(upgrade).withNotes(notes, upgrade.background()));

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 record BenchmarkReader(ProgramReader programs) {
     private static final String CASES = "cases";
 
+    /** {@code follow} is ignored, but stored files may have it. */
     private static final Set<String> KEYS = Stream.of(
                     ProgramReader.KEYS,
                     SizesReader.KEYS,
@@ -85,6 +86,7 @@ record BenchmarkReader(ProgramReader programs) {
                 plan.called(name).withMetrics(Limit.requestedMetrics(limits)),
                 limits,
                 entry.byDefault(),
-                entry.clock());
+                entry.clock(),
+                List.of());
     }
 }

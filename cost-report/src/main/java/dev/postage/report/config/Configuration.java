@@ -56,25 +56,6 @@ public record Configuration(
     }
 
     /**
-     * A configuration with a fixed number of jobs.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Configuration(
-            Path file,
-            long messages,
-            Duration timeLimit,
-            int jobs,
-            Owners owners,
-            Map<String, Program> brokers,
-            Optional<Program> feeder,
-            Optional<ThroughputPrograms> throughput,
-            List<ConfiguredScenario> scenarios) {
-        this(file, messages, timeLimit, jobs, owners, brokers, feeder, throughput, scenarios, false);
-    }
-
-    /**
      * Finds the default configuration file: {@code postage.yaml}, or else {@code fixtures/postage.yaml}.
      *
      * @param folder the folder to search
@@ -89,15 +70,6 @@ public record Configuration(
                         + folder.toAbsolutePath().normalize() + "."
                         + Spelling.hint(folder.resolve(DEFAULT_PATHS.get(0)))
                         + " Create one, or pass its path with --config"));
-    }
-
-    /**
-     * Reads a configuration file.
-     *
-     * @throws ConfigurationException if it cannot be read or is invalid
-     */
-    public static Configuration read(Path file) throws ConfigurationException {
-        return read(file, Optional.empty());
     }
 
     /**

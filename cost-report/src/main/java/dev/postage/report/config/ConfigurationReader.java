@@ -103,7 +103,7 @@ final class ConfigurationReader {
     private static Owners owners(YamlNode node) throws ConfigurationException {
         Map<String, List<String>> owners = YamlMapping.section(node).all(YamlMapping::texts);
         try {
-            return new Owners(owners);
+            return new Owners(owners, Optional.empty());
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(node.position(), e.getMessage());
         }

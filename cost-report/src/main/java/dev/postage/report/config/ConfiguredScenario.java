@@ -32,17 +32,6 @@ public record ConfiguredScenario(
         endpointLimits = List.copyOf(endpointLimits);
     }
 
-    /** A scenario without limits on endpoints. */
-    public ConfiguredScenario(
-            Scenario scenario, ScenarioPlan plan, List<Limit> limits, boolean byDefault, Optional<Clock> clock) {
-        this(scenario, plan, limits, byDefault, clock, List.of());
-    }
-
-    /** A scenario for which the file sets no clock. */
-    public ConfiguredScenario(Scenario scenario, ScenarioPlan plan, List<Limit> limits, boolean byDefault) {
-        this(scenario, plan, limits, byDefault, Optional.empty());
-    }
-
     /** Its name, unique in the file. */
     public String name() {
         return scenario.name();

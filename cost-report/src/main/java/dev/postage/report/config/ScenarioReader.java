@@ -34,6 +34,7 @@ final class ScenarioReader {
                 "stdin",
                 "delivery",
                 "inside",
+                // ignored, but stored files may have it
                 "follow",
                 "threads",
                 "exclude",
@@ -68,8 +69,7 @@ final class ScenarioReader {
                 section.values("inside", YamlMapping::text),
                 section.values("exclude", YamlMapping::text),
                 threads(section),
-                clock.orElse(schema.clock()),
-                section.optional("follow", ValueParsers::bool).orElse(false));
+                clock.orElse(schema.clock()));
         List<Limit> limits = section.values("limits", node -> SizesReader.limit(node, section));
         List<MetricId> metrics = section.values("metrics", ValueParsers::metric);
         return new ConfiguredScenario(
@@ -79,7 +79,8 @@ final class ScenarioReader {
                         .withMetrics(Limit.requestedMetrics(limits)),
                 limits,
                 section.optional("default", ValueParsers::bool).orElse(true),
-                clock);
+                clock,
+                List.of());
     }
 
     private ThreadFilter threads(YamlMapping section) throws ConfigurationException {

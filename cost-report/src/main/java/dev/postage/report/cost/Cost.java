@@ -57,106 +57,6 @@ public record Cost(
     }
 
     /**
-     * A cost without sizes.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Cost(
-            Scenario scenario,
-            Figures figures,
-            SortedMap<MethodKey, Counts> methods,
-            SortedMap<String, Allocation> types,
-            Map<String, Counts> owners,
-            Map<String, Counts> coldOwners,
-            Exactness exactness,
-            Optional<Linearity> linearity,
-            RunSet runs,
-            List<Figures> repeats,
-            Spread spread,
-            Optional<Cost> otherWindow,
-            List<String> uncountedCalls,
-            LineCosts lines) {
-        this(
-                scenario,
-                figures,
-                methods,
-                types,
-                owners,
-                coldOwners,
-                exactness,
-                linearity,
-                runs,
-                repeats,
-                spread,
-                otherWindow,
-                uncountedCalls,
-                lines,
-                SizeCosts.NONE);
-    }
-
-    /** A cost that does not depend on the range of messages that is measured. */
-    public Cost(
-            Scenario scenario,
-            Figures figures,
-            SortedMap<MethodKey, Counts> methods,
-            SortedMap<String, Allocation> types,
-            Map<String, Counts> owners,
-            Map<String, Counts> coldOwners,
-            Exactness exactness,
-            Optional<Linearity> linearity,
-            RunSet runs,
-            List<Figures> repeats,
-            Spread spread) {
-        this(
-                scenario,
-                figures,
-                methods,
-                types,
-                owners,
-                coldOwners,
-                exactness,
-                linearity,
-                runs,
-                repeats,
-                spread,
-                Optional.empty(),
-                List.of(),
-                LineCosts.NONE);
-    }
-
-    /**
-     * A cost without a spread.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Cost(
-            Scenario scenario,
-            Figures figures,
-            SortedMap<MethodKey, Counts> methods,
-            SortedMap<String, Allocation> types,
-            Map<String, Counts> owners,
-            Map<String, Counts> coldOwners,
-            Exactness exactness,
-            Optional<Linearity> linearity,
-            RunSet runs,
-            List<Figures> repeats) {
-        this(
-                scenario,
-                figures,
-                methods,
-                types,
-                owners,
-                coldOwners,
-                exactness,
-                linearity,
-                runs,
-                repeats,
-                Spread.none(figures.steady()));
-    }
-
-    /**
      * Computes the cost.
      *
      * @param scenario the scenario that was measured
@@ -304,11 +204,6 @@ public record Cost(
 
     /** The steady cost per message. */
     public Amount steady(MetricId metric) {
-        return figures.steady(metric);
-    }
-
-    /** The steady cost per message in a standard metric. */
-    public Amount steady(Metric metric) {
         return figures.steady(metric);
     }
 

@@ -103,7 +103,11 @@ final class CostCalculator {
                                 .map(builtIn::figures)
                                 .map(time::priced)
                                 .toList(),
-                spread(values));
+                spread(values),
+                Optional.empty(),
+                List.of(),
+                LineCosts.NONE,
+                SizeCosts.NONE);
     }
 
     private Exactness.Comparison comparison(PerJvmCosts perJvm, long messages) {
@@ -139,7 +143,11 @@ final class CostCalculator {
                 Linearity.of(measurements, !(exactness instanceof Exactness.Differing)),
                 withAllOutliers(median),
                 repeats,
-                builtIn.spread(unpriced.get(median).steady(), time::priced));
+                builtIn.spread(unpriced.get(median).steady(), time::priced),
+                Optional.empty(),
+                List.of(),
+                LineCosts.NONE,
+                SizeCosts.NONE);
     }
 
     private Spread spread(List<Counts> values) {

@@ -98,17 +98,6 @@ public sealed interface Exactness {
             controlled = List.copyOf(controlled);
         }
 
-        /**
-         * A comparison of anything but the middle of runs.
-         *
-         * @deprecated kept only for released callers; use the constructor that takes every component
-         */
-        @Deprecated
-        public Comparison(
-                int measurements, int jvms, OptionalLong deliveries, OptionalLong run, List<Long> controlled) {
-            this(measurements, jvms, deliveries, run, controlled, OptionalLong.empty());
-        }
-
         /** A comparison of the given number of deliveries in the middle of the largest runs. */
         static Comparison ofMiddle(int measurements, int jvms, long deliveries) {
             return new Comparison(
@@ -122,7 +111,7 @@ public sealed interface Exactness {
 
         /** A comparison of single runs. */
         public Comparison(int measurements, int jvms, OptionalLong deliveries, OptionalLong run) {
-            this(measurements, jvms, deliveries, run, List.of());
+            this(measurements, jvms, deliveries, run, List.of(), OptionalLong.empty());
         }
 
         /** A comparison of anything but single runs. */
@@ -132,7 +121,7 @@ public sealed interface Exactness {
 
         /** A copy with these control runs. */
         public Comparison controlling(List<Long> runs) {
-            return new Comparison(measurements, jvms, deliveries, run, runs);
+            return new Comparison(measurements, jvms, deliveries, run, runs, OptionalLong.empty());
         }
     }
 

@@ -23,16 +23,6 @@ public record Figures(long messages, Counts steady, Counts cold, Counts run, Lis
         metrics = List.copyOf(metrics);
     }
 
-    /**
-     * Totals of the standard metrics alone.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Figures(long messages, Counts steady, Counts cold, Counts run) {
-        this(messages, steady, cold, run, MetricId.standard());
-    }
-
     /** The totals of a set of runs. The steady cost comes from the delivery windows if the runs have them. */
     public static Figures of(RunSet runs) {
         return new Figures(
@@ -60,10 +50,5 @@ public record Figures(long messages, Counts steady, Counts cold, Counts run, Lis
     /** The steady cost per message. */
     public Amount steady(MetricId metric) {
         return new Amount(metric.of(steady), messages);
-    }
-
-    /** The steady cost per message in a standard metric. */
-    public Amount steady(Metric metric) {
-        return steady((MetricId) metric);
     }
 }

@@ -1,6 +1,5 @@
 package dev.postage.report.cost;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,26 +10,9 @@ import java.util.stream.Stream;
  * @param id what is counted
  */
 public record Measure(Phase phase, MetricId id) {
-    /** A measure of a standard metric. */
-    public Measure(Phase phase, Metric metric) {
-        this(phase, (MetricId) metric);
-    }
-
     /** The cost per message in this metric. */
     public static Measure steady(MetricId id) {
         return new Measure(Phase.STEADY, id);
-    }
-
-    /** The measures of the standard metrics, steady ones first. */
-    public static List<Measure> all() {
-        return all(MetricId.standard());
-    }
-
-    /** The measures of these metrics, steady ones first. */
-    public static List<Measure> all(List<MetricId> metrics) {
-        return Stream.of(Phase.values())
-                .flatMap(phase -> metrics.stream().map(metric -> new Measure(phase, metric)))
-                .toList();
     }
 
     /** The measure with this label or display name; empty if there is none. */
@@ -40,18 +22,6 @@ public record Measure(Phase phase, MetricId id) {
                 .flatMap(phase -> MetricId.parse(label.substring(phase.prefix().length())).stream()
                         .map(metric -> new Measure(phase, metric)))
                 .findFirst();
-    }
-
-    /**
-     * What is counted, if that is a standard metric. {@link #id()} works for every metric.
-     *
-     * @throws IllegalStateException if it is an extra metric
-     */
-    public Metric metric() {
-        if (id instanceof Metric metric) {
-            return metric;
-        }
-        throw new IllegalStateException(id.label() + " is not a standard metric: call id() instead");
     }
 
     /** The name in limits, baselines and JSON, such as {@code blocks} or {@code cold.blocks}. */

@@ -38,11 +38,6 @@ public record Owners(Map<String, List<String>> prefixes, Optional<OwnCode> own) 
         prefixes = Collections.unmodifiableMap(copy);
     }
 
-    /** Rules that use only prefixes. */
-    public Owners(Map<String, List<String>> prefixes) {
-        this(prefixes, Optional.empty());
-    }
-
     /** The rules used when a configuration has none. */
     public static Owners standard() {
         LinkedHashMap<String, List<String>> rules = new LinkedHashMap<>();
@@ -51,7 +46,7 @@ public record Owners(Map<String, List<String>> prefixes, Optional<OwnCode> own) 
         rules.put("client library", StandardPrefixes.CLIENT_LIBRARY);
         rules.put("codec", StandardPrefixes.CODEC);
         rules.put(JDK, StandardPrefixes.JDK);
-        return new Owners(rules);
+        return new Owners(rules, Optional.empty());
     }
 
     /** The standard rules with a program's own code as the application. Rules that a user wrote stay as they are. */

@@ -64,9 +64,4 @@ public record Spread(Counts lowest, Counts highest, int jvms) {
     public long width(MetricId metric) {
         return metric.of(highest) - metric.of(lowest);
     }
-
-    /** How far apart the values of a standard metric are, over all messages. */
-    public long width(Metric metric) {
-        return width((MetricId) metric);
-    }
 }

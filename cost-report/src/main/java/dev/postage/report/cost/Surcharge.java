@@ -50,9 +50,4 @@ public record Surcharge(Cost upper, Cost lower) {
     public Amount amount(MetricId metric) {
         return upper.steady(metric).minus(lower.steady(metric));
     }
-
-    /** The overhead per message in a standard metric. */
-    public Amount amount(Metric metric) {
-        return amount((MetricId) metric);
-    }
 }

@@ -37,16 +37,6 @@ public record Amounts(
         }
     }
 
-    /**
-     * Amounts of the standard metrics alone.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Amounts(Amount instructions, Amount blocks, Amount bytes) {
-        this(instructions, blocks, bytes, Collections.emptySortedMap());
-    }
-
     /** The amounts of the standard metrics and of the extra ones in the list. */
     static Amounts each(List<MetricId> metrics, Function<MetricId, Amount> amount) {
         TreeMap<String, Amount> extra = new TreeMap<>();

@@ -29,20 +29,6 @@ public record Causes(
         Optional<List<MethodGrowth>> changedMethods,
         List<TypeCost> types,
         @OmittedIfEmpty List<String> uncountedCalls) {
-    /**
-     * Causes without uncounted calls.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Causes(
-            Optional<List<MethodSpread>> differingMethods,
-            Optional<List<Exactness.Suspect>> suspectMethods,
-            List<MethodCost> topMethods,
-            Optional<List<MethodGrowth>> changedMethods,
-            List<TypeCost> types) {
-        this(differingMethods, suspectMethods, topMethods, changedMethods, types, List.of());
-    }
 
     /**
      * A method and what it costs.

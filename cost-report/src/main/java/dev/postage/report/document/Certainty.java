@@ -69,38 +69,7 @@ public record Certainty(
             @OmittedIfEmpty List<Long> runs,
             Optional<Linearity> linearity,
             OptionalLong middle,
-            Optional<Windows> windows) {
-        /**
-         * A proof that found no difference between windows.
-         *
-         * @deprecated kept only for released callers; use the constructor that takes every component
-         */
-        @Deprecated
-        public Proof(
-                long measurements,
-                long jvms,
-                OptionalLong deliveries,
-                Optional<Sameness> coldStarts,
-                OptionalLong run,
-                List<Long> controlled,
-                Optional<Sameness> repeated,
-                List<Long> runs,
-                Optional<Linearity> linearity,
-                OptionalLong middle) {
-            this(
-                    measurements,
-                    jvms,
-                    deliveries,
-                    coldStarts,
-                    run,
-                    controlled,
-                    repeated,
-                    runs,
-                    linearity,
-                    middle,
-                    Optional.empty());
-        }
-    }
+            Optional<Windows> windows) {}
 
     /** The result of a comparison. */
     @EnumNaming(KebabCaseStrategy.class)

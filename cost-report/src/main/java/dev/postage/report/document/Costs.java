@@ -42,23 +42,6 @@ public record Costs(
     }
 
     /**
-     * Costs of messages that handed nothing over.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Costs(
-            Unit unit,
-            long messages,
-            List<RunTotals> runs,
-            Amounts steady,
-            Counts cold,
-            Map<String, Counts> owners,
-            Map<String, Counts> coldOwners) {
-        this(unit, messages, runs, steady, cold, owners, coldOwners, Optional.empty());
-    }
-
-    /**
      * What the counted methods handed to other threads without following it, over all the messages of the steady cost.
      *
      * @param tasks tasks given to executors, pools and timers, and threads started

@@ -1,7 +1,7 @@
 package dev.postage.report.document;
 
 import dev.postage.report.cost.Cost;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Observations;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -45,7 +45,10 @@ final class DocumentBuilder {
                 report.exitCode().code(),
                 common,
                 report.results().stream().map(result -> entry(result, common)).toList(),
-                report.surcharges().stream().map(DocumentBuilder::surplus).toList());
+                report.surcharges().stream().map(DocumentBuilder::surplus).toList(),
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     private static Map<String, String> fingerprint(Judged judged) {

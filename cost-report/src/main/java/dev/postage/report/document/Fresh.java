@@ -31,20 +31,6 @@ public record Fresh(
         @JsonProperty("differingTotals") Optional<Range> differing,
         Optional<Changes> changes,
         Optional<Boolean> test) {
-    /**
-     * Details that do not say whether the scenario is a test.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Fresh(
-            List<MethodGrowth> grown,
-            List<String> otherPlaces,
-            boolean baselineFile,
-            Optional<Range> differing,
-            Optional<Changes> changes) {
-        this(grown, otherPlaces, baselineFile, differing, changes, Optional.empty());
-    }
 
     /**
      * The range of totals that several JVMs counted.

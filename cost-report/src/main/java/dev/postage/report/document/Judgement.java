@@ -40,23 +40,6 @@ public record Judgement(
         @OmittedIfEmpty List<Verdict.Obstacle> obstacles,
         @OmittedIfEmpty List<MethodGrowth> grownOwnMethods) {
 
-    /**
-     * A judgement that does not tell the program's own methods from others.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Judgement(
-            Word verdict,
-            Optional<Earlier> baseline,
-            List<LimitCheck> limits,
-            List<ReplacedLimit> replacedLimits,
-            Optional<List<MethodGrowth>> grownMethods,
-            List<TypeGrowth> grownTypes,
-            List<Verdict.Obstacle> obstacles) {
-        this(verdict, baseline, limits, replacedLimits, grownMethods, grownTypes, obstacles, List.of());
-    }
-
     /** The verdicts, from best to worst. */
     @EnumNaming(KebabCaseStrategy.class)
     public enum Word {
@@ -99,18 +82,7 @@ public record Judgement(
             Optional<OtherBuild> otherBuild,
 
             @JsonInclude(Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            boolean dateCorrected) {
-
-        /**
-         * A baseline whose date was not corrected.
-         *
-         * @deprecated kept only for released callers; use the constructor that takes every component
-         */
-        @Deprecated
-        public Earlier(String name, Optional<Amounts> steady, Optional<Counts> cold, Optional<OtherBuild> otherBuild) {
-            this(name, steady, cold, otherBuild, false);
-        }
-    }
+            boolean dateCorrected) {}
 
     /** A copy in which the baseline, if any, has this name. */
     Judgement against(String name) {

@@ -50,49 +50,6 @@ public record ReportDocument(
         fingerprint = Redaction.entries(fingerprint);
     }
 
-    /**
-     * A report without timings.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public ReportDocument(
-            int schema,
-            int exitCode,
-            Map<String, String> fingerprint,
-            List<Entry> scenarios,
-            List<Surplus> surcharges,
-            Optional<Upgrade> upgrade,
-            List<TestSuite> suites) {
-        this(schema, exitCode, fingerprint, scenarios, surcharges, upgrade, suites, List.of());
-    }
-
-    /**
-     * A report on scenarios alone.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public ReportDocument(
-            int schema,
-            int exitCode,
-            Map<String, String> fingerprint,
-            List<Entry> scenarios,
-            List<Surplus> surcharges,
-            Optional<Upgrade> upgrade) {
-        this(schema, exitCode, fingerprint, scenarios, surcharges, upgrade, List.of());
-    }
-
-    /** A report on scenarios that compares no libraries. */
-    public ReportDocument(
-            int schema,
-            int exitCode,
-            Map<String, String> fingerprint,
-            List<Entry> scenarios,
-            List<Surplus> surcharges) {
-        this(schema, exitCode, fingerprint, scenarios, surcharges, Optional.empty());
-    }
-
     /** A scenario. In JSON, the verdict {@code failed} marks a {@link Failure}; any other marks a {@link Measured}. */
     @JsonTypeInfo(
             use = JsonTypeInfo.Id.NAME,
@@ -154,7 +111,7 @@ public record ReportDocument(
     /** A report on this suite alone. */
     public static ReportDocument of(TestSuite suite) {
         return new ReportDocument(
-                SCHEMA, suite.exitCode(), Map.of(), List.of(), List.of(), Optional.empty(), List.of(suite));
+                SCHEMA, suite.exitCode(), Map.of(), List.of(), List.of(), Optional.empty(), List.of(suite), List.of());
     }
 
     /** A copy in which the baseline of each scenario has this name. */

@@ -48,7 +48,7 @@ public final class ShardReports {
         // a shard that ran a static initialiser has compared it as startup, and does not list it
         Predicate<ChangedCode> kept = code ->
                 !code.key().name().equals("<clinit>") || listed.stream().allMatch(keys -> keys.contains(code.key()));
-        Upgrade whole = all.upgrade().orElse(new Upgrade(List.of(), List.of())).withShard(Optional.empty());
+        Upgrade whole = all.upgrade().orElse(Upgrade.of(List.of(), List.of())).withShard(Optional.empty());
         List<Finding> ofShards = parts.values().stream()
                 .flatMap(part -> part.upgrade().stream())
                 .flatMap(upgrade -> upgrade.findings().stream())

@@ -56,26 +56,6 @@ public record SourceLines(
     /** A line with no more than one part in this many, such as a closing brace, is not expensive in any program. */
     private static final long NEGLIGIBLE = 1_000;
 
-    /** Lines without the holders of a leak. */
-    public SourceLines(
-            Culprits culprits,
-            List<LineCost> costliest,
-            Map<String, Counts> ownersByCaller,
-            boolean oldBaseline,
-            Optional<String> problem) {
-        this(
-                culprits,
-                costliest,
-                ownersByCaller,
-                oldBaseline,
-                problem,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                false);
-    }
-
     /** Empty unless the lines were measured, or that was tried. */
     static Optional<SourceLines> of(Judged judged) {
         LineCosts lines = judged.cost().lines();

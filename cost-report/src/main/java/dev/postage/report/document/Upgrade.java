@@ -40,56 +40,9 @@ public record Upgrade(
         hotMethods = List.copyOf(hotMethods);
     }
 
-    /** A comparison or shard without hot methods. */
-    public Upgrade(
-            List<JarChange> jars,
-            List<String> notes,
-            List<ChangedMethod> changedMethods,
-            List<String> benchmarksOverBudget,
-            List<String> background,
-            List<QueryFinding> queries,
-            Optional<ShardResult> shard) {
-        this(jars, notes, changedMethods, benchmarksOverBudget, background, queries, List.of(), shard);
-    }
-
-    /** A comparison or shard without findings on queries. */
-    public Upgrade(
-            List<JarChange> jars,
-            List<String> notes,
-            List<ChangedMethod> changedMethods,
-            List<String> benchmarksOverBudget,
-            List<String> background,
-            Optional<ShardResult> shard) {
-        this(jars, notes, changedMethods, benchmarksOverBudget, background, List.of(), shard);
-    }
-
-    /** A whole comparison. */
-    public Upgrade(
-            List<JarChange> jars,
-            List<String> notes,
-            List<ChangedMethod> changedMethods,
-            List<String> benchmarksOverBudget,
-            List<String> background) {
-        this(jars, notes, changedMethods, benchmarksOverBudget, background, List.of(), Optional.empty());
-    }
-
-    /** An upgrade whose notes are all warnings. */
-    public Upgrade(
-            List<JarChange> jars,
-            List<String> notes,
-            List<ChangedMethod> changedMethods,
-            List<String> benchmarksOverBudget) {
-        this(jars, notes, changedMethods, benchmarksOverBudget, List.of());
-    }
-
-    /** An upgrade that leaves out no benchmarks. */
-    public Upgrade(List<JarChange> jars, List<String> notes, List<ChangedMethod> changedMethods) {
-        this(jars, notes, changedMethods, List.of());
-    }
-
-    /** An upgrade that changes none of the project's methods. */
-    public Upgrade(List<JarChange> jars, List<String> notes) {
-        this(jars, notes, List.of());
+    /** A comparison in which only jars differ. */
+    public static Upgrade of(List<JarChange> jars, List<String> notes) {
+        return new Upgrade(jars, notes, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
     }
 
     /** The same with other notes. */
@@ -130,7 +83,10 @@ public record Upgrade(
                         union(notes, other.notes),
                         List.of(),
                         union(benchmarksOverBudget, other.benchmarksOverBudget),
-                        union(background, other.background))
+                        union(background, other.background),
+                        List.of(),
+                        List.of(),
+                        Optional.empty())
                 .withFindings(all.values());
     }
 

@@ -9,15 +9,4 @@ import java.nio.file.Path;
  * @param byPath whether it also counts by call path
  * @param wholeRun whether call paths are also kept for the code before the first delivery and after the last
  */
-public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {
-
-    /** An agent that keeps all call paths, or none. */
-    public AgentOptions(Path jar, boolean byPath) {
-        this(jar, byPath, true);
-    }
-
-    /** An agent that counts only by method, which is faster. */
-    public AgentOptions(Path jar) {
-        this(jar, false);
-    }
-}
+public record AgentOptions(Path jar, boolean byPath, boolean wholeRun) {}

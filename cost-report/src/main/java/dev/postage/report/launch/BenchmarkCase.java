@@ -105,9 +105,10 @@ public record BenchmarkCase(ScenarioPlan plan) {
                 plan.excluded(),
                 plan.threads(),
                 plan.clock(),
-                plan.follows(),
                 plan.inherited(),
-                plan.metrics());
+                plan.metrics(),
+                Optional.empty(),
+                Sizes.NONE);
     }
 
     private long number(String key) {

@@ -19,7 +19,7 @@ public record ChildJvm(JavaHome java, Mode mode, AgentOptions agent, HugePages p
 
     /** A copy that also counts by call path. */
     public ChildJvm byPath() {
-        return new ChildJvm(java, mode, new AgentOptions(agent.jar(), true), pages, environment);
+        return new ChildJvm(java, mode, new AgentOptions(agent.jar(), true, true), pages, environment);
     }
 
     /** A copy that counts by call path, but only within deliveries if the program has a delivery point. */

@@ -21,21 +21,11 @@ import java.util.function.UnaryOperator;
 public record Inputs(
         SortedMap<String, Optional<String>> variables, Optional<String> standardInput, Map<String, String> others) {
     /** No variables and no standard input. */
-    public static final Inputs NONE = new Inputs(new TreeMap<>(), Optional.empty());
+    public static final Inputs NONE = new Inputs(new TreeMap<>(), Optional.empty(), Map.of());
 
     public Inputs {
         variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
         others = Map.copyOf(others);
-    }
-
-    /**
-     * Inputs that are all part of the fingerprint.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Inputs(SortedMap<String, Optional<String>> variables, Optional<String> standardInput) {
-        this(variables, standardInput, Map.of());
     }
 
     /**
@@ -71,7 +61,7 @@ public record Inputs(
                     equals < 0 ? variable : variable.substring(0, equals),
                     equals < 0 ? Optional.empty() : Optional.of(variable.substring(equals + 1)));
         }
-        return new Inputs(parsed, standardInput);
+        return new Inputs(parsed, standardInput, Map.of());
     }
 
     /** Whether a value or the file name contains this placeholder. */

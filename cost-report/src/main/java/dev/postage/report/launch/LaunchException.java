@@ -1,5 +1,6 @@
 package dev.postage.report.launch;
 
+import dev.postage.report.runs.FailureKind;
 import java.io.Serial;
 import java.util.List;
 
@@ -9,6 +10,7 @@ public final class LaunchException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final transient List<String> lastLines;
+    private final FailureKind kind;
     private final boolean notComparable;
 
     /** A failure of a program that printed nothing worth showing. */
@@ -23,18 +25,29 @@ public final class LaunchException extends Exception {
      * @param lastLines the end of the program's output, oldest line first
      */
     public LaunchException(String sentence, List<String> lastLines) {
-        this(sentence, lastLines, false);
+        this(FailureKind.OTHER, sentence, lastLines);
     }
 
-    private LaunchException(String sentence, List<String> lastLines, boolean notComparable) {
+    /** The same for a failure on whose kind a decision depends. */
+    public LaunchException(FailureKind kind, String sentence, List<String> lastLines) {
+        this(kind, sentence, lastLines, false);
+    }
+
+    private LaunchException(FailureKind kind, String sentence, List<String> lastLines, boolean notComparable) {
         super(SystemLimitHint.explained(sentence, lastLines));
         this.lastLines = List.copyOf(lastLines);
+        this.kind = kind;
         this.notComparable = notComparable;
     }
 
     /** The program ran, but its counts are too incomplete for a comparison. This has an exit code of its own. */
     public static LaunchException notComparable(String sentence) {
-        return new LaunchException(sentence, List.of(), true);
+        return new LaunchException(FailureKind.OTHER, sentence, List.of(), true);
+    }
+
+    /** Why the program failed. */
+    public FailureKind kind() {
+        return kind;
     }
 
     /** Whether it comes from {@link #notComparable}. */

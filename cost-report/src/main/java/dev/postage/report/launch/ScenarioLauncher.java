@@ -88,12 +88,12 @@ public record ScenarioLauncher(Optional<Messaging> messaging, Duration limit, Cl
         List<String> lastLines = result.lastLines();
         FailureKind kind = result.timedOut() ? FailureKind.TIME_LIMIT : FailureReason.kind(lastLines);
         if (plan.isTest()) {
-            throw LaunchFailures.of(kind, testFailure(result) + hints, lastLines);
+            throw new LaunchException(kind, testFailure(result) + hints, lastLines);
         }
         String advice = MainClassHint.of(plan.program().classPath(), lastLines)
                 .or(() -> HeapCap.hint(result.command().words(), lastLines))
                 .orElseGet(() -> InputHint.of(result.command(), lastLines));
-        throw LaunchFailures.of(kind, describe(plan, deliveries) + failure(result) + hints + advice, lastLines);
+        throw new LaunchException(kind, describe(plan, deliveries) + failure(result) + hints + advice, lastLines);
     }
 
     /** Names a run at the start of an error message. */

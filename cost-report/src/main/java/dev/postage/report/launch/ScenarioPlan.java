@@ -20,7 +20,6 @@ import java.util.stream.Stream;
  * @param excluded class name patterns left uncounted
  * @param threads the threads that do the work
  * @param clock the clock that the program sees
- * @param follows has no effect, because the tasks of the {@code inside} methods are always counted
  * @param inherited how many of the program's first words are options inherited from the JVM that runs the tests; they come before
  *     Postage's agent, and a baseline need not match them
  * @param metrics the labels of the metrics that the agent only counts on request, such as
@@ -36,7 +35,6 @@ public record ScenarioPlan(
         List<String> excluded,
         ThreadFilter threads,
         Clock clock,
-        boolean follows,
         int inherited,
         List<String> metrics,
         Optional<Load> load,
@@ -70,12 +68,7 @@ public record ScenarioPlan(
         clock = load.isPresent() ? Clock.REAL : clock;
     }
 
-    /**
-     * A scenario without sizes.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
+    /** A program from the command line or a configuration, before it gets its metrics and sizes. */
     public ScenarioPlan(
             String name,
             Program program,
@@ -83,11 +76,7 @@ public record ScenarioPlan(
             List<String> inside,
             List<String> excluded,
             ThreadFilter threads,
-            Clock clock,
-            boolean follows,
-            int inherited,
-            List<String> metrics,
-            Optional<Load> load) {
+            Clock clock) {
         this(
                 name,
                 program,
@@ -96,91 +85,16 @@ public record ScenarioPlan(
                 excluded,
                 threads,
                 clock,
-                follows,
-                inherited,
-                metrics,
-                load,
+                0,
+                List.of(),
+                Optional.empty(),
                 Sizes.NONE);
-    }
-
-    /** A scenario that is not a service. */
-    public ScenarioPlan(
-            String name,
-            Program program,
-            List<String> deliveryPoints,
-            List<String> inside,
-            List<String> excluded,
-            ThreadFilter threads,
-            Clock clock,
-            boolean follows,
-            int inherited,
-            List<String> metrics) {
-        this(
-                name,
-                program,
-                deliveryPoints,
-                inside,
-                excluded,
-                threads,
-                clock,
-                follows,
-                inherited,
-                metrics,
-                Optional.empty());
-    }
-
-    /**
-     * A scenario that requests no metrics.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public ScenarioPlan(
-            String name,
-            Program program,
-            List<String> deliveryPoints,
-            List<String> inside,
-            List<String> excluded,
-            ThreadFilter threads,
-            Clock clock,
-            boolean follows,
-            int inherited) {
-        this(name, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, List.of());
-    }
-
-    /** A scenario that inherits no options. */
-    public ScenarioPlan(
-            String name,
-            Program program,
-            List<String> deliveryPoints,
-            List<String> inside,
-            List<String> excluded,
-            ThreadFilter threads,
-            Clock clock,
-            boolean follows) {
-        this(name, program, deliveryPoints, inside, excluded, threads, clock, follows, 0);
-    }
-
-    /**
-     * A scenario with the real clock.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public ScenarioPlan(
-            String name,
-            Program program,
-            List<String> deliveryPoints,
-            List<String> inside,
-            List<String> excluded,
-            ThreadFilter threads) {
-        this(name, program, deliveryPoints, inside, excluded, threads, Clock.REAL, false);
     }
 
     /** A scenario with the real clock in which all methods are counted. */
     public ScenarioPlan(
             String name, Program program, List<String> deliveryPoints, List<String> excluded, ThreadFilter threads) {
-        this(name, program, deliveryPoints, List.of(), excluded, threads);
+        this(name, program, deliveryPoints, List.of(), excluded, threads, Clock.REAL);
     }
 
     /** A service. Its delivery points, if it has any, are its listeners. */
@@ -194,10 +108,10 @@ public record ScenarioPlan(
                 excluded,
                 ThreadFilter.standard(),
                 Clock.REAL,
-                false,
                 0,
                 List.of(),
-                Optional.of(load));
+                Optional.of(load),
+                Sizes.NONE);
     }
 
     /** Whether it is a service that is measured under load. */
@@ -208,93 +122,38 @@ public record ScenarioPlan(
     /** A copy that counts other threads. */
     public ScenarioPlan counting(ThreadFilter others) {
         return new ScenarioPlan(
-                name,
-                program,
-                deliveryPoints,
-                inside,
-                excluded,
-                others,
-                clock,
-                follows,
-                inherited,
-                metrics,
-                load,
-                sizes);
+                name, program, deliveryPoints, inside, excluded, others, clock, inherited, metrics, load, sizes);
     }
 
     /** A copy that runs another program. */
     public ScenarioPlan running(Program other) {
         return new ScenarioPlan(
-                name,
-                other,
-                deliveryPoints,
-                inside,
-                excluded,
-                threads,
-                clock,
-                follows,
-                inherited,
-                metrics,
-                load,
-                sizes);
+                name, other, deliveryPoints, inside, excluded, threads, clock, inherited, metrics, load, sizes);
     }
 
     /** A copy with another name. */
     public ScenarioPlan called(String other) {
         return new ScenarioPlan(
-                other,
-                program,
-                deliveryPoints,
-                inside,
-                excluded,
-                threads,
-                clock,
-                follows,
-                inherited,
-                metrics,
-                load,
-                sizes);
+                other, program, deliveryPoints, inside, excluded, threads, clock, inherited, metrics, load, sizes);
     }
 
     /** A copy with another clock. */
     public ScenarioPlan timed(Clock other) {
         return new ScenarioPlan(
-                name,
-                program,
-                deliveryPoints,
-                inside,
-                excluded,
-                threads,
-                other,
-                follows,
-                inherited,
-                metrics,
-                load,
-                sizes);
+                name, program, deliveryPoints, inside, excluded, threads, other, inherited, metrics, load, sizes);
     }
 
     /** The same scenario, with these metrics requested too. */
     public ScenarioPlan withMetrics(List<String> labels) {
         List<String> all = Stream.concat(metrics.stream(), labels.stream()).toList();
         return new ScenarioPlan(
-                name, program, deliveryPoints, inside, excluded, threads, clock, follows, inherited, all, load, sizes);
+                name, program, deliveryPoints, inside, excluded, threads, clock, inherited, all, load, sizes);
     }
 
     /** A copy with other sizes. */
     public ScenarioPlan withSizes(Sizes others) {
         return new ScenarioPlan(
-                name,
-                program,
-                deliveryPoints,
-                inside,
-                excluded,
-                threads,
-                clock,
-                follows,
-                inherited,
-                metrics,
-                load,
-                others);
+                name, program, deliveryPoints, inside, excluded, threads, clock, inherited, metrics, load, others);
     }
 
     /** A copy that only runs at one size. */

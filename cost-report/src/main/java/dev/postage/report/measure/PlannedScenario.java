@@ -33,11 +33,6 @@ public record PlannedScenario(
                         endpointLimits.stream().map(ScopedLimit::limit).toList()));
     }
 
-    /** A scenario without limits on endpoints. */
-    public PlannedScenario(Scenario scenario, ScenarioPlan plan, List<Limit> limits) {
-        this(scenario, plan, limits, List.of());
-    }
-
     /** The same scenario, with these metrics requested too. */
     public PlannedScenario withMetrics(List<String> labels) {
         return new PlannedScenario(scenario, plan.withMetrics(labels), limits, endpointLimits);

@@ -42,16 +42,11 @@ public record Request(
         }
     }
 
-    /** A request for scenarios that are known to be independent. */
-    public Request(
-            List<PlannedScenario> scenarios, RunSeries series, int jobs, Owners owners, Judge judge, boolean ratchet) {
-        this(scenarios, series, jobs, owners, judge, ratchet, true);
-    }
-
     /** A request for one program, without limits or a baseline. */
     public static Request unjudged(ScenarioPlan plan, RunSeries series) {
-        PlannedScenario scenario = new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), plan, List.of());
-        return new Request(List.of(scenario), series, 1, Owners.standard(), Judge.withoutBaseline(), false);
+        PlannedScenario scenario =
+                new PlannedScenario(Scenario.of(plan.name(), Expectation.OPEN), plan, List.of(), List.of());
+        return new Request(List.of(scenario), series, 1, Owners.standard(), Judge.withoutBaseline(), false, true);
     }
 
     /**

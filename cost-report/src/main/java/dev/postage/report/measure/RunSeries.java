@@ -33,19 +33,9 @@ public record RunSeries(
         }
     }
 
-    /**
-     * A series that may rest on a single JVM or measurement.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public RunSeries(List<Long> deliveries, boolean prove, int measurements, boolean oneJvm) {
-        this(deliveries, prove, measurements, oneJvm, false, false, LineRun.NEVER);
-    }
-
     /** A series in which each run has a JVM of its own. */
     public RunSeries(List<Long> deliveries, boolean prove, int measurements) {
-        this(deliveries, prove, measurements, false);
+        this(deliveries, prove, measurements, false, false, false, LineRun.NEVER);
     }
 
     /**
@@ -54,7 +44,7 @@ public record RunSeries(
      * @param messages a power of ten from 10 up, because the agent reads its counters after those deliveries
      */
     public static RunSeries inOneJvm(long messages) {
-        return new RunSeries(List.of(1L, messages, 2 * messages), false, 1, true);
+        return new RunSeries(List.of(1L, messages, 2 * messages), false, 1, true, false, false, LineRun.NEVER);
     }
 
     /** The same series with enough JVMs to show whether their counts agree, and how far apart they are if not. */

@@ -8,7 +8,6 @@ import dev.postage.report.cost.Scenario;
 import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.launch.BenchmarkCase;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.LaunchFailures;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.classpath.ClassFiles;
@@ -63,7 +62,7 @@ record ScenarioMeasurement(
                     : judgedWithRetainedMemory(withStoredState(measurements, made), sizes);
         } catch (LaunchException e) {
             listener.failed(name, e.lastLines());
-            return new Failed(name, e.getMessage(), LaunchFailures.kindOf(e));
+            return new Failed(name, e.getMessage(), e.kind());
         } catch (RunException e) {
             return new Failed(name, e.getMessage(), e.kind());
         }

@@ -38,6 +38,7 @@ public record Setting(ChildJvm jvm, Duration timeLimit, Optional<Broker> broker,
      */
     public static ChildJvm jvm(JavaHome java, Mode mode, Map<String, String> environment) throws LaunchException {
         java.requireHotSpot();
-        return new ChildJvm(java, mode, new AgentOptions(AgentJar.loadable()), HugePages.here(), environment);
+        return new ChildJvm(
+                java, mode, new AgentOptions(AgentJar.loadable(), false, true), HugePages.here(), environment);
     }
 }

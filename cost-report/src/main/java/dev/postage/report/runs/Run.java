@@ -64,118 +64,6 @@ public record Run(
     }
 
     /**
-     * A run that knows only the totals of the threads that are not selected.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Run(
-            long n,
-            long deliveries,
-            Tally whole,
-            Optional<Tally> window,
-            SortedMap<Long, Tally> beginnings,
-            Optional<Middle> middle,
-            Optional<ByteCheck> windowBytes,
-            SortedMap<String, ThreadTotals> threads,
-            CallPaths paths,
-            Coverage coverage,
-            Fingerprint fingerprint,
-            SortedMap<Long, Handovers> handovers,
-            List<String> extraMetrics,
-            SortedMap<String, String> uncountedMetrics,
-            Optional<LiveMemory> live,
-            MethodWork work) {
-        this(
-                n,
-                deliveries,
-                whole,
-                window,
-                beginnings,
-                middle,
-                windowBytes,
-                threads,
-                paths,
-                coverage,
-                fingerprint,
-                handovers,
-                extraMetrics,
-                uncountedMetrics,
-                live,
-                work,
-                UncountedMethods.NONE,
-                Peers.NONE);
-    }
-
-    /**
-     * A run of the standard metrics that handed nothing over to other threads.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Run(
-            long n,
-            long deliveries,
-            Tally whole,
-            Optional<Tally> window,
-            SortedMap<Long, Tally> beginnings,
-            Optional<Middle> middle,
-            Optional<ByteCheck> windowBytes,
-            SortedMap<String, ThreadTotals> threads,
-            CallPaths paths,
-            Coverage coverage,
-            Fingerprint fingerprint) {
-        this(
-                n,
-                deliveries,
-                whole,
-                window,
-                beginnings,
-                middle,
-                windowBytes,
-                threads,
-                paths,
-                coverage,
-                fingerprint,
-                new TreeMap<>(),
-                List.of(),
-                new TreeMap<>(),
-                Optional.empty(),
-                MethodWork.UNKNOWN);
-    }
-
-    /**
-     * A run whose middle is not known.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public Run(
-            long n,
-            long deliveries,
-            Tally whole,
-            Optional<Tally> window,
-            SortedMap<Long, Tally> beginnings,
-            Optional<ByteCheck> windowBytes,
-            SortedMap<String, ThreadTotals> threads,
-            CallPaths paths,
-            Coverage coverage,
-            Fingerprint fingerprint) {
-        this(
-                n,
-                deliveries,
-                whole,
-                window,
-                beginnings,
-                Optional.empty(),
-                windowBytes,
-                threads,
-                paths,
-                coverage,
-                fingerprint);
-    }
-
-    /**
      * Reads a run that was given a delivery point.
      *
      * @param n deliveries asked for, at least 1
@@ -273,7 +161,9 @@ public record Run(
                         extraMetrics,
                         uncountedMetrics,
                         Optional.empty(),
-                        work));
+                        work,
+                        UncountedMethods.NONE,
+                        Peers.NONE));
     }
 
     /** Whether it handed work to other threads that is missing from its counts. */

@@ -29,19 +29,9 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
         disturbed = List.copyOf(disturbed);
     }
 
-    /**
-     * A set in which each run had its own JVM.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, List<Run> disturbed) {
-        this(runs, further, controls, disturbed, false);
-    }
-
     /** A set without discarded runs. */
     public RunSet(List<Run> runs, Optional<Run> further, List<Run> controls) {
-        this(runs, further, controls, List.of());
+        this(runs, further, controls, List.of(), false);
     }
 
     /**
@@ -274,11 +264,6 @@ public record RunSet(List<Run> runs, Optional<Run> further, List<Run> controls, 
 
     private Handovers steadyHandovers() {
         return upper().handedOver().since(lower().handedOver());
-    }
-
-    /** The bytes of {@link #steady}, compared with the JVM's own figure. */
-    public ByteCheck steadyBytes() {
-        return upper().measuredBytes().minus(lower().measuredBytes());
     }
 
     /**

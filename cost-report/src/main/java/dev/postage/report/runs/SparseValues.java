@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * The extra metrics of {@link Counts}: an immutable map without zeros. Reading one run adds up a million counts, so this map is
  * shared instead of copied, and two of them are combined in one pass without boxing.
  */
-@SuppressWarnings("JdkObsolete") // the released API of Counts has a SortedMap
+@SuppressWarnings("JdkObsolete") // Counts gives its extra metrics as a SortedMap
 final class SparseValues extends AbstractMap<String, Long> implements SortedMap<String, Long> {
     static final SparseValues NONE = new SparseValues(new String[0], new long[0]);
 

@@ -34,19 +34,9 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
         deliverers = deliverers.map(Set::copyOf);
     }
 
-    /**
-     * Selects threads by name only.
-     *
-     * @deprecated kept only for released callers; use the constructor that takes every component
-     */
-    @Deprecated
-    public ThreadFilter(List<Glob> globs) {
-        this(globs, Optional.empty());
-    }
-
     /** Selects every thread except the JVM's own service threads. */
     public static ThreadFilter standard() {
-        return new ThreadFilter(List.of());
+        return new ThreadFilter(List.of(), Optional.empty());
     }
 
     /**
@@ -63,7 +53,7 @@ public record ThreadFilter(List<Glob> globs, Optional<Set<String>> deliverers) {
      * @param patterns as in {@link Glob}; empty gives {@link #standard()}
      */
     public static ThreadFilter of(List<String> patterns) {
-        return new ThreadFilter(patterns.stream().map(Glob::new).toList());
+        return new ThreadFilter(patterns.stream().map(Glob::new).toList(), Optional.empty());
     }
 
     /** The name of a thread with {@code #} in place of each number, which is the same for all threads of a pool. */

@@ -66,7 +66,23 @@ final class ConfigurationTest {
     }
 
     private Configuration read(String text) throws ConfigurationException, IOException {
-        return Configuration.read(Files.writeString(folder.resolve("postage.yaml"), text));
+        return Configuration.read(Files.writeString(folder.resolve("postage.yaml"), text), Optional.empty());
+    }
+
+    @Test
+    void aStoredFileMayStillHaveTheKeyFollow() throws Exception {
+        String text = """
+                schema: 2
+                scenarios:
+                  - name: orders
+                    main: app.Main
+                    classPath: [app.jar]
+                    arguments: ["{n}"]
+                    inside: [app.Main#handle]
+                """;
+
+        assertThat(read(text + "    follow: true\n").scenarios())
+                .isEqualTo(read(text).scenarios());
     }
 
     @Test
@@ -197,17 +213,19 @@ final class ConfigurationTest {
                 .hasMessage("there is no postage.yaml or fixtures/postage.yaml in " + folder
                         + ". Create one, or pass its path with --config");
         Path missing = folder.resolve("no.yaml");
-        assertThatThrownBy(() -> Configuration.read(missing))
+        assertThatThrownBy(() -> Configuration.read(missing, Optional.empty()))
                 .hasMessage(missing + " does not exist. Check the path given with --config");
     }
 
     @Test
     void rejectsFilesThatAreNotConfigurations() throws Exception {
         Path large = Files.write(folder.resolve("large.yaml"), new byte[(1 << 20) + 1]);
-        assertThatThrownBy(() -> Configuration.read(large)).hasMessageContaining("has 1048577 bytes");
+        assertThatThrownBy(() -> Configuration.read(large, Optional.empty())).hasMessageContaining("has 1048577 bytes");
         Path binary = Files.write(folder.resolve("binary.yaml"), new byte[] {'a', (byte) 0xff, (byte) 0xfe});
-        assertThatThrownBy(() -> Configuration.read(binary)).hasMessageContaining("is not valid UTF-8");
-        assertThatThrownBy(() -> Configuration.read(folder.resolve("lib"))).hasMessageContaining("cannot be read");
+        assertThatThrownBy(() -> Configuration.read(binary, Optional.empty()))
+                .hasMessageContaining("is not valid UTF-8");
+        assertThatThrownBy(() -> Configuration.read(folder.resolve("lib"), Optional.empty()))
+                .hasMessageContaining("cannot be read");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,6 @@ final class ServiceReaderTest {
     }
 
     private Configuration read(String text) throws ConfigurationException, IOException {
-        return Configuration.read(Files.writeString(folder.resolve("postage.yaml"), text));
+        return Configuration.read(Files.writeString(folder.resolve("postage.yaml"), text), Optional.empty());
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,6 @@ final class SizesReaderTest {
     }
 
     private Configuration read(String text) throws ConfigurationException, IOException {
-        return Configuration.read(Files.writeString(folder.resolve("postage.yaml"), text));
+        return Configuration.read(Files.writeString(folder.resolve("postage.yaml"), text), Optional.empty());
     }
 }

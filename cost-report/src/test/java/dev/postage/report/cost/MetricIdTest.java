@@ -2,7 +2,6 @@ package dev.postage.report.cost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.postage.report.runs.Counts;
 import java.util.List;
@@ -76,12 +75,5 @@ final class MetricIdTest {
         assertThat(List.of(Counts.ZERO, CALLS.counts(1), CALLS.counts(2), new Counts(1, 0, 0)))
                 .isSortedAccordingTo(Counts.BY_COST);
         assertThat(Counts.BY_COST.compare(CALLS.counts(2), CALLS.counts(1))).isPositive();
-    }
-
-    @Test
-    void anExtraMetricIsNeverMistakenForAStandardOne() {
-        assertThatIllegalStateException()
-                .isThrownBy(() -> Measure.steady(CALLS).metric())
-                .withMessageContaining("id()");
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.postage.report.runs.OwnCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +31,8 @@ final class OwnersTest {
 
     @Test
     void theLongestPrefixWinsInWhateverOrder() {
-        Owners owners = new Owners(Map.of("wide", List.of("com."), "narrow", List.of("com.example.")));
+        Owners owners =
+                new Owners(Map.of("wide", List.of("com."), "narrow", List.of("com.example.")), Optional.empty());
         assertThat(owners.ownerOf("com.example.Foo")).isEqualTo("narrow");
         assertThat(owners.ownerOf("com.other.Foo")).isEqualTo("wide");
         assertThat(owners.ownerOf("org.Foo")).isEqualTo(Owners.APPLICATION);
@@ -39,8 +41,9 @@ final class OwnersTest {
     @Test
     void aPrefixWithTwoOwnersIsRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() ->
-                        new Owners(new java.util.TreeMap<>(Map.of("a", List.of("com."), "b", List.of("org.", "com.")))))
+                .isThrownBy(() -> new Owners(
+                        new java.util.TreeMap<>(Map.of("a", List.of("com."), "b", List.of("org.", "com."))),
+                        Optional.empty()))
                 .withMessageContaining("prefix 'com.' belongs to 'a' and to 'b'");
     }
 

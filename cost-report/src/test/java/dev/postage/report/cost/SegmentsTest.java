@@ -3,10 +3,12 @@ package dev.postage.report.cost;
 import static dev.postage.report.sample.Samples.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.report.runs.Peers;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.Tally;
 import dev.postage.report.runs.ThreadFilter;
+import dev.postage.report.runs.UncountedMethods;
 import dev.postage.report.sample.SampleProgram;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +61,6 @@ final class SegmentsTest {
     /** Each is between two moments at which the agent reads its counters. */
     @ParameterizedTest
     @ValueSource(longs = {1, 600, 1100, 1700, 2000})
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     void detectsADisturbanceInAnySegment(long delivery) throws RunException {
         Run calm = run(2000, consumer(100, 1, 16));
         Tally more = run(1, consumer(7, 0, 0)).measured();
@@ -71,11 +72,19 @@ final class SegmentsTest {
                 calm.whole(),
                 Optional.of(sum(calm.measured(), more)),
                 beginnings,
+                Optional.empty(),
                 calm.windowBytes(),
                 calm.threads(),
                 calm.paths(),
                 calm.coverage(),
-                calm.fingerprint());
+                calm.fingerprint(),
+                new TreeMap<>(),
+                List.of(),
+                new TreeMap<>(),
+                Optional.empty(),
+                calm.work(),
+                UncountedMethods.NONE,
+                Peers.NONE);
         assertThat(agree(run(1000, consumer(100, 1, 16)), disturbed)).isFalse();
     }
 

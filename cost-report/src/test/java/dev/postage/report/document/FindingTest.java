@@ -152,7 +152,7 @@ final class FindingTest {
 
     private static ReportDocument comparison(Finding... findings) {
         return ReportDocument.of(new Report(List.of(), false))
-                .of(Finding.addAll(new Upgrade(List.of(), List.of()), List.of(findings)));
+                .of(Finding.addAll(Upgrade.of(List.of(), List.of()), List.of(findings)));
     }
 
     /** The result as it is read back from its JSON. */

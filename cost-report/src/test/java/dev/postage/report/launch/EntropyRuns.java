@@ -38,7 +38,7 @@ final class EntropyRuns {
     private final PatchedJdk base;
 
     EntropyRuns(JavaHome java, Path folder, Cleanup cleanup) throws LaunchException, InterruptedException {
-        AgentOptions agent = new AgentOptions(AgentJar.find());
+        AgentOptions agent = new AgentOptions(AgentJar.find(), false, true);
         this.folder = folder;
         this.cleanup = cleanup;
         this.here = new ChildJvm(

@@ -95,12 +95,14 @@ final class EngineIT {
 
     private static Request request(ScenarioPlan plan, Limit... limits) {
         return new Request(
-                List.of(new PlannedScenario(Scenario.of(plan.name(), Expectation.EXACT), plan, List.of(limits))),
+                List.of(new PlannedScenario(
+                        Scenario.of(plan.name(), Expectation.EXACT), plan, List.of(limits), List.of())),
                 new RunSeries(List.of(1L, (long) MESSAGES, 2L * MESSAGES), false, 1),
                 1,
                 Owners.standard(),
                 new Judge(Optional.empty(), List.of()),
-                false);
+                false,
+                true);
     }
 
     @Tag("ci")

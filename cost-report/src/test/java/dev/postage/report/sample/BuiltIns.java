@@ -2,12 +2,15 @@ package dev.postage.report.sample;
 
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.MetricType;
+import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.RunException;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -68,6 +71,10 @@ public final class BuiltIns {
                 plain.linearity(),
                 plain.runs(),
                 List.of(figures),
-                spread);
+                spread,
+                Optional.empty(),
+                List.of(),
+                LineCosts.NONE,
+                SizeCosts.NONE);
     }
 }

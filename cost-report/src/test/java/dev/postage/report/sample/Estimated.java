@@ -4,9 +4,11 @@ import dev.postage.report.baseline.BaselineFile;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Figures;
+import dev.postage.report.cost.LineCosts;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Owners;
 import dev.postage.report.cost.Scenario;
+import dev.postage.report.cost.SizeCosts;
 import dev.postage.report.cost.Spread;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Items;
@@ -122,7 +124,11 @@ public final class Estimated {
                 plain.linearity(),
                 plain.runs(),
                 List.of(figures),
-                new Spread(steady, steady.plus(TIME.counts(rangeNs * MESSAGES)), rangeNs == 0 ? 1 : 2));
+                new Spread(steady, steady.plus(TIME.counts(rangeNs * MESSAGES)), rangeNs == 0 ? 1 : 2),
+                Optional.empty(),
+                List.of(),
+                LineCosts.NONE,
+                SizeCosts.NONE);
     }
 
     /** This cost, judged by the default limits of an earlier one and by these. */

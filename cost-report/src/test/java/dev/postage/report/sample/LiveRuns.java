@@ -24,7 +24,6 @@ public final class LiveRuns {
     }
 
     /** The run of these counts, with live memory. */
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     public static Run run(RawCounts counts, Optional<LiveMemory> live) throws RunException {
         RawCounts all = new RawCounts(
                 counts.fingerprint(),
@@ -38,7 +37,9 @@ public final class LiveRuns {
                 counts.points(),
                 counts.metrics(),
                 live,
-                counts.mixes());
+                counts.mixes(),
+                Optional.empty(),
+                Optional.empty());
         return Run.withDeliveryPoint(counts.deliveries(), all, ThreadFilter.standard());
     }
 }

@@ -185,7 +185,6 @@ public final class SampleProgram {
         return raw(0, List.of(snapshot(new Mark(Mark.Kind.EXIT, 0), n)));
     }
 
-    @SuppressWarnings("deprecation") // keeps a released constructor under test
     public RawCounts raw(long handled, List<Snapshot> snapshots) {
         Coverage coverage = new Coverage(1024, 14_210, 81, hidden, excluded, failed);
         List<String> deliverers = handled == 0 ? List.of() : List.of(thread);
@@ -201,7 +200,9 @@ public final class SampleProgram {
                 List.of(),
                 metrics,
                 Optional.empty(),
-                mixes);
+                mixes,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private List<MetricCount> extra(int method, long handled) {

@@ -33,12 +33,6 @@ public final class DeliveryPoints {
      *     used
      * @param inside count only these methods and what they call; empty to count everything
      * @param tests recognises tests
-     */
-    public DeliveryPoints(List<DeliveryPoint> points, List<DeliveryPoint> inside, TestMethods tests) {
-        this(points, inside, tests, Optional.empty(), Optional.empty(), new WatchedCode(false, Optional.empty()));
-    }
-
-    /**
      * @param hooks empty unless requests are tracked
      * @param own the code in which handlers are looked for; empty if there is none
      */

@@ -8,8 +8,7 @@ import dev.postage.agent.instrument.InstrumentedClass;
 import dev.postage.agent.instrument.OversizedMethods;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
-import dev.postage.agent.instrument.plan.DeliveryPoints;
-import dev.postage.agent.instrument.plan.TestMethods;
+import dev.postage.agent.instrument.plan.SampleDeliveryPoints;
 import dev.postage.agent.sites.BuiltInMetric;
 import dev.postage.agent.sites.MetricSite;
 import java.io.IOException;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The code of a probe must not cost a method its instruction and allocation counts. */
 class SizeLimitsTest {
     private final ClassInstrumenter instrumenter = new ClassInstrumenter(
-            new DeliveryPoints(List.of(), List.of(), TestMethods.NONE),
+            SampleDeliveryPoints.none(),
             CountingUnit.INSTRUCTIONS,
             CounterLayout.PAGES,
             false,

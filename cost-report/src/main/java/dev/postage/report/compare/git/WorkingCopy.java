@@ -62,11 +62,6 @@ public final class WorkingCopy {
         this.cleanup = cleanup;
     }
 
-    /** The folder that the user is in. */
-    public Path directory() {
-        return directory;
-    }
-
     /** The top folder of the working tree. */
     public Path root() {
         return root;

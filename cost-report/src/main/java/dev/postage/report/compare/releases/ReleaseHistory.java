@@ -54,7 +54,10 @@ public final class ReleaseHistory {
                         ExitCode.NOT_COMPARABLE.code(),
                         history.fingerprint(),
                         history.scenarios(),
-                        history.surcharges())
+                        history.surcharges(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of())
                 : history;
     }
 

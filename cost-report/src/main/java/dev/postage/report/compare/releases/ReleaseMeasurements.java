@@ -147,7 +147,7 @@ public final class ReleaseMeasurements {
                 List.of(jars(before).get(0).artifact(), jars(after).get(0).artifact());
         List<String> all = new ArrayList<>(changes.notes());
         all.addAll(notes);
-        return new Upgrade(changes.list(named::contains), all);
+        return Upgrade.of(changes.list(named::contains), all);
     }
 
     SideMeter meter() {

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -42,7 +43,7 @@ public final class Findings {
     private final List<Finding> inCode = new ArrayList<>();
     private final List<RunawayTest> runawayTests = new ArrayList<>();
     private int announced;
-    private Upgrade differences = new Upgrade(List.of(), List.of());
+    private Upgrade differences = Upgrade.of(List.of(), List.of());
     private UnaryOperator<ReportDocument> settlement = UnaryOperator.identity();
 
     /** Is told verdicts ahead of the final report. */
@@ -199,7 +200,15 @@ public final class Findings {
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
-        Upgrade sides = new Upgrade(differences.jars(), all, differences.changedMethods(), overBudget, background);
+        Upgrade sides = new Upgrade(
+                differences.jars(),
+                all,
+                differences.changedMethods(),
+                overBudget,
+                background,
+                List.of(),
+                List.of(),
+                Optional.empty());
         return settlement.apply(
                 MeasuredPlaces.applyTo(new Account(RunawayTest.addTo(merged(), List.copyOf(runawayTests)))
                         .lacking(List.copyOf(uncheckedModules))

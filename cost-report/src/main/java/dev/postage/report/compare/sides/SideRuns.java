@@ -114,8 +114,8 @@ final class SideRuns {
         }
         // a benchmark gets further JVMs only if its verdict is open, so the engine has to know its limits
         boolean gated = BenchmarkCase.isOne(side.cases().get(0).plan());
-        Function<ConfiguredScenario, PlannedScenario> planner = each ->
-                new PlannedScenario(each.scenario(), change.apply(plan(each)), gated ? each.limits() : List.of());
+        Function<ConfiguredScenario, PlannedScenario> planner = each -> new PlannedScenario(
+                each.scenario(), change.apply(plan(each)), gated ? each.limits() : List.of(), List.of());
         meter.engines().step("measuring " + (gated ? "the benchmarks of " : "") + side.name());
         Judge forMetrics = new Judge(Optional.empty(), limits);
         return meter.run(side, side.configuration().timeLimit(), (engine, progress) -> {

@@ -76,8 +76,13 @@ public final class Benchmarks {
                 Optional.empty(),
                 Optional.empty(),
                 cases.stream()
-                        .map(plan ->
-                                new ConfiguredScenario(Scenario.of(plan.name(), expectation), plan, List.of(), true))
+                        .map(plan -> new ConfiguredScenario(
+                                Scenario.of(plan.name(), expectation),
+                                plan,
+                                List.of(),
+                                true,
+                                Optional.empty(),
+                                List.of()))
                         .toList(),
                 true));
     }

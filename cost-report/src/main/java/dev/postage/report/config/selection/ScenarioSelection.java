@@ -131,8 +131,8 @@ public record ScenarioSelection(Configuration configuration, List<ConfiguredScen
         jobs.ifPresent(wanted -> UsageException.requireRange("--jobs", wanted, 1, Configuration.MOST_JOBS));
         List<PlannedScenario> planned = scenarios.stream().map(planner).toList();
 
-        Request request =
-                new Request(planned, series, jobs.orElse(configuration.jobs()), configuration.owners(), judge, ratchet);
+        Request request = new Request(
+                planned, series, jobs.orElse(configuration.jobs()), configuration.owners(), judge, ratchet, true);
         return jobs.isEmpty() ? DefaultParallelism.byDefault(request, configuration) : request;
     }
 

@@ -25,10 +25,6 @@ final class SecretVariables {
     private final List<String> options = new ArrayList<>();
     private final List<String> arguments = new ArrayList<>();
 
-    SecretVariables(Program program) {
-        this(program, Sizes.NONE);
-    }
-
     /** @param sizes needed to recognise the name of a file that exists for each size */
     SecretVariables(Program program, Sizes sizes) {
         size = sizes.isEmpty() ? "1" : Long.toString(sizes.largest());

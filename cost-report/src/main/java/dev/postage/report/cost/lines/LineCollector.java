@@ -1,7 +1,6 @@
 package dev.postage.report.cost.lines;
 
 import dev.postage.agent.counts.SourceSite;
-import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;

@@ -1,6 +1,5 @@
 package dev.postage.report.cost.lines;
 
-import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.Comparator;

@@ -1,7 +1,6 @@
 package dev.postage.report.cost.lines;
 
 import dev.postage.report.cost.lines.LineMatcher.Match;
-import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package dev.postage.report.cost.lines;
 
-import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -12,6 +12,7 @@ import dev.postage.report.verdict.ExitCode;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -89,7 +90,16 @@ public final class JUnitXml {
                         ? VerdictFormatter.withMovement(measured)
                         : ((Failure) entry).failure(),
                 TestOutput.render(
-                        new ReportDocument(ReportDocument.SCHEMA, 0, common, List.of(entry), List.of()), true));
+                        new ReportDocument(
+                                ReportDocument.SCHEMA,
+                                0,
+                                common,
+                                List.of(entry),
+                                List.of(),
+                                Optional.empty(),
+                                List.of(),
+                                List.of()),
+                        true));
     }
 
     private static TestCase testCase(TestSuite suite, ReportDocument report) {

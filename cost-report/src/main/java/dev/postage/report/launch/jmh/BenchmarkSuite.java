@@ -162,17 +162,17 @@ public final class BenchmarkSuite {
         words.addAll(arguments(benchmark, values));
         List<String> method = List.of(benchmark.method());
         return new ScenarioPlan(
-                        name(benchmark, values),
-                        new Program(words, jmh.directory(), jmh.inputs()),
-                        method,
-                        method,
-                        command.excluded(),
-                        command.threads(),
-                        command.clock(),
-                        command.follows(),
-                        0,
-                        command.metrics())
-                .withSizes(takesSize(benchmark) ? command.sizes() : Sizes.NONE);
+                name(benchmark, values),
+                new Program(words, jmh.directory(), jmh.inputs()),
+                method,
+                method,
+                command.excluded(),
+                command.threads(),
+                command.clock(),
+                0,
+                command.metrics(),
+                Optional.empty(),
+                takesSize(benchmark) ? command.sizes() : Sizes.NONE);
     }
 
     private static List<String> arguments(Benchmark benchmark, SortedMap<String, String> values) {

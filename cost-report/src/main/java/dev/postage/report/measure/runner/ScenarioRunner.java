@@ -8,7 +8,6 @@ import dev.postage.report.launch.InputHint;
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.JvmCommands;
 import dev.postage.report.launch.LaunchException;
-import dev.postage.report.launch.LaunchFailures;
 import dev.postage.report.launch.Processes;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioLauncher;
@@ -334,7 +333,7 @@ public final class ScenarioRunner {
                     shared.classPathDigest(program),
                     shared.codeEntries(plan));
         } catch (NoSuchFileException e) {
-            throw LaunchFailures.of(
+            throw new LaunchException(
                     FailureReason.kind(lastLines),
                     name + " exited normally, but the agent wrote no counts: "
                             + FailureReason.ofAgent(lastLines)
@@ -342,7 +341,7 @@ public final class ScenarioRunner {
                     lastLines);
         } catch (RunException e) {
             String reason = UnusableCountsHint.why(e, plan, program, InputHint.of(result.command(), lastLines));
-            throw LaunchFailures.of(e.kind(), name + ": " + reason, lastLines);
+            throw new LaunchException(e.kind(), name + ": " + reason, lastLines);
         } catch (IOException e) {
             throw new LaunchException(name + ": " + e.getMessage(), lastLines);
         }

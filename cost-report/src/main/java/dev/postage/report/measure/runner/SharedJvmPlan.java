@@ -2,11 +2,13 @@ package dev.postage.report.measure.runner;
 
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.launch.Sizes;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,9 +41,10 @@ final class SharedJvmPlan {
                 test.excluded(),
                 test.threads(),
                 test.clock(),
-                false,
                 test.inherited(),
-                test.metrics());
+                test.metrics(),
+                Optional.empty(),
+                Sizes.NONE);
     }
 
     /** The line that has the JVM run a test: the agent's options and the arguments of the test's program, URL-encoded. */

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,10 +90,11 @@ final class BenchmarkCodeTest {
                                 List.of("shop.Bench#" + name),
                                 List.of(),
                                 ThreadFilter.standard(),
-                                Clock.REAL,
-                                false),
+                                Clock.REAL),
                         List.of(),
-                        true))
+                        true,
+                        Optional.empty(),
+                        List.of()))
                 .toList());
     }
 }

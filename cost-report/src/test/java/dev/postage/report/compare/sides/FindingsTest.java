@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the report of a stopped comparison names as missing. */
 final class FindingsTest {
-    private static final Upgrade NO_DIFFERENCES = new Upgrade(List.of(), List.of());
+    private static final Upgrade NO_DIFFERENCES = Upgrade.of(List.of(), List.of());
 
     private final Findings findings = new Findings(new Unheard(), List.of("tests", "benchmarks"));
 

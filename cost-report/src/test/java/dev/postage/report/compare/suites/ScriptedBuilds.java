@@ -139,12 +139,12 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         findings.background().addAll(gaps.background());
         findings.finish(
                 "tests",
-                new Upgrade(
-                        Stream.ofNullable(script.get("upgraded"))
-                                .map(jar -> new JarChange(jar, Optional.of("1"), Optional.of("2"), true))
-                                .toList(),
-                        List.of(),
-                        methods.result(folder, module(NOW).layout().main(), false, List.of())));
+                Upgrade.of(
+                                Stream.ofNullable(script.get("upgraded"))
+                                        .map(jar -> new JarChange(jar, Optional.of("1"), Optional.of("2"), true))
+                                        .toList(),
+                                List.of())
+                        .withChanges(methods.result(folder, module(NOW).layout().main(), false, List.of()), List.of()));
         if (shard.isPresent()) {
             Map<String, String> lines = script.containsKey("accept")
                     ? Map.of("abc1234", "Postage-Accept: " + script.get("accept"))

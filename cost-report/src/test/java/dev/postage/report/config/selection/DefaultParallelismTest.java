@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.config.Configuration;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +18,7 @@ final class DefaultParallelismTest {
         String text =
                 "schema: " + schema + "\n" + jobs + "\nscenarios: [{name: a, main: A, classPath: ., arguments: '{n}'}]";
         Path file = Files.writeString(folder.resolve("postage.yaml"), text);
-        assertThat(Configuration.read(file).sideBySide()).isEqualTo(left);
+        assertThat(Configuration.read(file, Optional.empty()).sideBySide()).isEqualTo(left);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.launch.Inputs;
 import dev.postage.report.launch.Program;
+import dev.postage.report.launch.Sizes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +15,12 @@ final class SecretVariablesTest {
     @Test
     void variablesTakeThePlaceOfPossibleSecrets(@TempDir Path folder) {
         String words = "-Xmx2g -Ddb.password=tiger -cp . Shop even --rows={n} out-{n}.txt made-up made-up/{n}";
-        SecretVariables settings = new SecretVariables(new Program(
-                List.of(words.split(" ")),
-                folder,
-                Inputs.of(List.of("MODE=fast", "COLOUR=made-up"), Optional.empty())));
+        SecretVariables settings = new SecretVariables(
+                new Program(
+                        List.of(words.split(" ")),
+                        folder,
+                        Inputs.of(List.of("MODE=fast", "COLOUR=made-up"), Optional.empty())),
+                Sizes.NONE);
         assertThat(settings.options()).containsExactly("-Xmx2g", "-Ddb.password={env:APP_DB_PASSWORD}");
         assertThat(settings.arguments())
                 .containsExactly("even", "--rows={n}", "out-{n}.txt", "{env:APP_ARGUMENT}", "{env:APP_ARGUMENT_2}{n}");
@@ -28,7 +31,8 @@ final class SecretVariablesTest {
     @Test
     void keepsThePortAndReplacesALoadWithASecret() {
         SecretVariables settings = new SecretVariables(
-                new Program(List.of("-Dport={port}", "-jar", "a.jar", "--server.port={port}"), Path.of("")));
+                new Program(List.of("-Dport={port}", "-jar", "a.jar", "--server.port={port}"), Path.of("")),
+                Sizes.NONE);
 
         assertThat(settings.options()).containsExactly("-Dport={port}");
         assertThat(settings.arguments()).containsExactly("--server.port={port}");

@@ -31,7 +31,11 @@ final class StarterConfigurationTest {
         for (List<String> metrics : List.of(List.of(LOOK_UP), List.of(NEW_LINE, LOOK_UP))) {
             Path file = Files.writeString(folder.resolve("postage.yaml"), text(metrics));
 
-            assertThat(Configuration.read(file).scenarios().get(0).plan().metrics())
+            assertThat(Configuration.read(file, Optional.empty())
+                            .scenarios()
+                            .get(0)
+                            .plan()
+                            .metrics())
                     .isEqualTo(metrics);
         }
         assertThat(text(List.of())).doesNotContain("metrics");
@@ -45,7 +49,8 @@ final class StarterConfigurationTest {
         String text = new StarterConfiguration(plan, 200, Optional.empty(), List.of(cost("shop", consumer(1, 1, 16))))
                 .text(false);
 
-        ScenarioPlan read = Configuration.read(Files.writeString(folder.resolve("postage.yaml"), text))
+        ScenarioPlan read = Configuration.read(
+                        Files.writeString(folder.resolve("postage.yaml"), text), Optional.empty())
                 .scenarios()
                 .get(0)
                 .plan();
@@ -65,8 +70,8 @@ final class StarterConfigurationTest {
 
     private String text(List<String> metrics) throws Exception {
         Program program = new Program(List.of("-cp", ".", "shop.Main", "{n}"), folder);
-        ScenarioPlan plan = new ScenarioPlan(
-                "shop", program, List.of(), List.of(), List.of(), ThreadFilter.standard(), Clock.WORK, false);
+        ScenarioPlan plan =
+                new ScenarioPlan("shop", program, List.of(), List.of(), List.of(), ThreadFilter.standard(), Clock.WORK);
         return new StarterConfiguration(
                         plan.withMetrics(metrics), 1000, Optional.empty(), List.of(cost("shop", consumer(1, 1, 16))))
                 .text(false);

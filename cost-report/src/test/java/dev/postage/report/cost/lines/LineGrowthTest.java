@@ -2,7 +2,6 @@ package dev.postage.report.cost.lines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.postage.report.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import java.util.List;

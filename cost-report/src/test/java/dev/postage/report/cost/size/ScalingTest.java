@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.postage.report.cost.lines.LineCost;
 import dev.postage.report.cost.lines.MeasuredLine;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import java.util.List;

@@ -8,6 +8,7 @@ import dev.postage.report.runs.CallTree;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -63,7 +64,8 @@ final class OwnFramesTest {
 
     @Test
     void coloursClassesThatNoneOfTheUsersRulesMatches() throws IOException {
-        FlameGraph graph = FlameSamples.service().colouredBy(new Owners(Map.of("JDK", List.of("java."))));
+        FlameGraph graph =
+                FlameSamples.service().colouredBy(new Owners(Map.of("JDK", List.of("java.")), Optional.empty()));
 
         assertThat(FlameSamples.text(FlameFormat.SVG, graph)).contains("application; ");
     }

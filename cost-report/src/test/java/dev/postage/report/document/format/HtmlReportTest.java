@@ -67,7 +67,16 @@ final class HtmlReportTest {
         ReportDocument report = ReportDocument.of(SampleReports.loops());
         ReportDocument.Entry scenario = report.scenarios().get(0);
         String page = HtmlReport.render(
-                new ReportDocument(1, 0, report.fingerprint(), List.of(scenario, scenario), List.of()), List.of());
+                new ReportDocument(
+                        1,
+                        0,
+                        report.fingerprint(),
+                        List.of(scenario, scenario),
+                        List.of(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of()),
+                List.of());
         for (String id : List.of("scenario-1", "scenario-2")) {
             assertThat(page).containsOnlyOnce("href=\"#" + id + "\"").containsOnlyOnce("<div id=\"" + id + "\">");
         }

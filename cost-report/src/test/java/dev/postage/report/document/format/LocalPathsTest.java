@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.document.ReportDocument;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,8 +16,15 @@ final class LocalPathsTest {
     }
 
     private static String cleaned(String markdown, String folder, String scenario) {
-        ReportDocument report =
-                new ReportDocument(1, 0, Map.of(), List.of(new ReportDocument.Failure(scenario, "")), List.of());
+        ReportDocument report = new ReportDocument(
+                1,
+                0,
+                Map.of(),
+                List.of(new ReportDocument.Failure(scenario, "")),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         return LocalPaths.removeFrom(markdown, List.of(folder), report);
     }
 

@@ -59,6 +59,6 @@ final class ManyModulesTest {
                     i < failing ? SUITE.formatted(3, "broken", CAUSE.formatted(i)) : SUITE.formatted(0, "held", "");
             modules.put("module" + i, ReportDocument.read(json));
         }
-        return ReportDocument.merged(modules).of(new Upgrade(List.of(), List.of("A test timed out.")));
+        return ReportDocument.merged(modules).of(Upgrade.of(List.of(), List.of("A test timed out.")));
     }
 }

@@ -71,7 +71,7 @@ final class MarkdownReportTest {
         for (int i = 1; i <= 45; i++) {
             results.add(judge.judge(cost("s" + i, consumer(1, 1, 16)), List.of()));
             comments.add(MarkdownReport.render(
-                    ReportDocument.of(new Report(results, false)).of(new Upgrade(jars, List.of()))));
+                    ReportDocument.of(new Report(results, false)).of(Upgrade.of(jars, List.of()))));
         }
         assertThat(comments)
                 .anyMatch(comment -> comment.contains("Left out for brevity"))

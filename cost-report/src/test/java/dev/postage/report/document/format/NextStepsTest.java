@@ -59,7 +59,7 @@ final class NextStepsTest {
         ReportDocument report = varying(Expectation.VARIES);
         assertThat(formats(report))
                 .allSatisfy(text -> assertThat(text).contains("gave different counts; postage count --exact"));
-        assertThat(TestOutput.render(report.of(new Upgrade(List.of(), List.of())), true))
+        assertThat(TestOutput.render(report.of(Upgrade.of(List.of(), List.of())), true))
                 .contains("gave different counts, mostly in java.lang.String.concat()");
         assertThat(formats(varying(Expectation.EXACT)))
                 .allSatisfy(text -> assertThat(text).contains("; this report names the methods and causes."));

@@ -65,7 +65,7 @@ final class OneScreenTest {
     void anUpgradeNamesBothReleasesAndSuggestsNoBaseline() throws Exception {
         JarChange jar = new JarChange("codec", Optional.of("1.0"), Optional.of("1.1"), true);
         ReportDocument report =
-                alone(copying(2_900).after(copying(300))).against("1.0").of(new Upgrade(List.of(jar), List.of()));
+                alone(copying(2_900).after(copying(300))).against("1.0").of(Upgrade.of(List.of(jar), List.of()));
 
         assertThat(TerminalReport.render(report, false))
                 .containsPattern("per message +1\\.0 +1\\.1 +change")

@@ -137,7 +137,7 @@ final class OneStoryTest {
         List<String> notes = Stream.generate(() -> (name(random) + " ").repeat(9))
                 .limit(random.nextInt(6))
                 .toList();
-        return random.nextBoolean() ? report : report.against(name(random)).of(new Upgrade(List.of(), notes));
+        return random.nextBoolean() ? report : report.against(name(random)).of(Upgrade.of(List.of(), notes));
     }
 
     private static SampleProgram with(SampleProgram program, List<String> metrics, String item, long amount) {

@@ -117,18 +117,38 @@ final class ShortAnswerTest {
         JarChange jar = new JarChange("codec", Optional.of("1.0"), Optional.of("1.1"), true);
 
         assertThat(TerminalReport.render(
-                        report(false).of(new Upgrade(List.of(), notes, List.of(), List.of(), notes)), false))
+                        report(false)
+                                .of(new Upgrade(
+                                        List.of(),
+                                        notes,
+                                        List.of(),
+                                        List.of(),
+                                        notes,
+                                        List.of(),
+                                        List.of(),
+                                        Optional.empty())),
+                        false))
                 .contains("Your change does not touch the main code, so there was nothing in it to check.")
                 .startsWith("Passed: no compared test has become too expensive.");
         assertThat(TerminalReport.render(
-                        report(false).of(new Upgrade(List.of(jar), notes, List.of(), List.of(), notes)), false))
+                        report(false)
+                                .of(new Upgrade(
+                                        List.of(jar),
+                                        notes,
+                                        List.of(),
+                                        List.of(),
+                                        notes,
+                                        List.of(),
+                                        List.of(),
+                                        Optional.empty())),
+                        false))
                 .contains("The libraries that it changes were checked as far as 299 tests use them.");
     }
 
     @Test
     void doesNotAskForATestIfSomeDidNotRun() throws Exception {
         unchecked("checkOut");
-        Upgrade upgrade = new Upgrade(List.of(), List.of("Integration tests" + PatchCoverage.TESTS_NOT_RUN));
+        Upgrade upgrade = Upgrade.of(List.of(), List.of("Integration tests" + PatchCoverage.TESTS_NOT_RUN));
 
         assertThat(TerminalReport.render(report(false).of(upgrade), false))
                 .contains("no test that ran calls it", "To check more, run the other tests too.")
@@ -141,7 +161,7 @@ final class ShortAnswerTest {
                 .mapToObj(test -> "NOT CHECKED: test " + test + " fails." + " It says so at length.".repeat(6))
                 .toList();
 
-        assertThat(TerminalReport.render(report(false).of(new Upgrade(List.of(), notes)), false))
+        assertThat(TerminalReport.render(report(false).of(Upgrade.of(List.of(), notes)), false))
                 .contains("test 0 fails", "test 3 fails");
     }
 
@@ -271,7 +291,7 @@ final class ShortAnswerTest {
                 failing ? cause : "",
                 String.join(",", account));
         return MeasuredPlaces.applyTo(ReportDocument.merged(Map.of("tests", ReportDocument.read(json)))
-                .of(new Upgrade(List.of(), List.of(), methods)));
+                .of(Upgrade.of(List.of(), List.of()).withChanges(methods, List.of())));
     }
 
     private static String forEachTest(String json) {

@@ -76,7 +76,7 @@ final class SizeReportTest {
         ReportDocument worse = changed(linear(), quadratic());
 
         assertThat(text(worse)).contains("save baseline main again.");
-        assertThat(text(worse.of(new Upgrade(List.of(), List.of()))))
+        assertThat(text(worse.of(Upgrade.of(List.of(), List.of()))))
                 .containsPattern("--limit '[^']+:instructions<=quadratic'");
         assertThat(text(limited(cost(quadratic()), "instructions<=linear")))
                 .contains("change the limit to the new class.");

@@ -27,7 +27,7 @@ final class AgentArgumentsTest {
                 List.of("app.Main#handle", "@app.Listener"),
                 List.of("app.generated.*"),
                 ThreadFilter.standard());
-        AgentOptions agent = new AgentOptions(Path.of("/agent.jar"));
+        AgentOptions agent = new AgentOptions(Path.of("/agent.jar"), false, true);
         ChildJvm jvm = new ChildJvm(
                 new JavaHome(Path.of("/jdk"), 17),
                 Mode.XINT,

@@ -211,6 +211,11 @@ class ClassCacheTest {
     }
 
     private ChildJvm jvm(Path home) {
-        return new ChildJvm(new JavaHome(home, 17), Mode.FAST, new AgentOptions(agent), new HugePages(false), Map.of());
+        return new ChildJvm(
+                new JavaHome(home, 17),
+                Mode.FAST,
+                new AgentOptions(agent, false, true),
+                new HugePages(false),
+                Map.of());
     }
 }

@@ -87,14 +87,7 @@ final class UnusableCountsHintTest {
     private static String why(RunException failure, String mainClass, String delivery, String... inside) {
         Program program = new Program(List.of("-cp", "classes", mainClass), folder);
         ScenarioPlan plan = new ScenarioPlan(
-                "till",
-                program,
-                List.of(delivery),
-                List.of(inside),
-                List.of(),
-                ThreadFilter.standard(),
-                Clock.REAL,
-                false);
+                "till", program, List.of(delivery), List.of(inside), List.of(), ThreadFilter.standard(), Clock.REAL);
         return UnusableCountsHint.why(failure, plan, program, INPUT);
     }
 }

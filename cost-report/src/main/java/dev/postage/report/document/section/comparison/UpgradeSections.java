@@ -67,7 +67,7 @@ public final class UpgradeSections {
 
     /** Reasons why the two sides may not have done the same work. Between commits, the user may not know which jars changed. */
     public static List<String> warnings(ReportDocument report) {
-        Upgrade upgrade = report.upgrade().orElse(new Upgrade(List.of(), List.of()));
+        Upgrade upgrade = report.upgrade().orElse(Upgrade.of(List.of(), List.of()));
         List<String> warnings = new ArrayList<>(upgrade.notes());
         warnings.removeAll(upgrade.background());
         if (Sides.newLibraryVersion(report).isEmpty() && !upgrade.jars().isEmpty()) {

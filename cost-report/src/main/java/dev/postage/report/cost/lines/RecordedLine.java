@@ -1,4 +1,4 @@
-package dev.postage.report.lines;
+package dev.postage.report.cost.lines;
 
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.SourceNames;
