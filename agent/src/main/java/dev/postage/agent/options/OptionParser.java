@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 final class OptionParser {
     private static final String VALID =
             "valid keys are out (required), delivery, test, apart, requests, own, snapshots, inside, "
-                    + "follow, expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
-                    + "scaffolding, jacoco, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
+                    + "expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
+                    + "scaffolding, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
                     + "contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
@@ -108,9 +108,6 @@ final class OptionParser {
             case "own" -> own.add(value);
             case "snapshots" -> snapshotSeconds = OptionValues.interval(value);
             case "inside" -> inside.add(OptionValues.inside(value));
-            // these two have no effect: tasks are always followed, and JaCoCo is never counted
-            case "follow" -> OptionValues.choice(key, value, "on", "off");
-            case "jacoco" -> OptionValues.choice(key, value, "skip", "count");
             case "expect" -> expected = OptionValues.number(key, value);
             case "metrics" -> metrics.add(value);
             case "retained" -> retained = OptionValues.choice(key, value, "on", "off");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Spread;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Allocation;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;

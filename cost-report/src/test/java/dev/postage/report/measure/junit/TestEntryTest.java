@@ -8,7 +8,7 @@ import dev.postage.report.baseline.Recorded;
 import dev.postage.report.cost.Figures;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.Spread;
-import dev.postage.report.lines.RecordedLine;
+import dev.postage.report.cost.lines.RecordedLine;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Fingerprint;
 import dev.postage.report.runs.MethodKey;
