@@ -31,6 +31,13 @@
       <artifactId>postage</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>
+      <!-- its jar has its libraries, and they must not take the place of Maven's -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.maven</groupId>

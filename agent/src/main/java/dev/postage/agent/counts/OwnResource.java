@@ -34,8 +34,7 @@ public record OwnResource(String name, int digest) {
     static List<OwnResource> readUnstamped(BlockInput payload, List<OwnResource> listed) throws CountsFormatException {
         List<OwnResource> resources = new ArrayList<>();
         for (OwnResource known : listed) {
-            resources.add(new OwnResource(
-                    known.name, CodeBlock.below(MAX_DIGEST + 2, payload, "a digest") - 1));
+            resources.add(new OwnResource(known.name, CodeBlock.below(MAX_DIGEST + 2, payload, "a digest") - 1));
         }
         return resources;
     }

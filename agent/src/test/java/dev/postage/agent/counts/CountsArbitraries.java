@@ -138,8 +138,7 @@ final class CountsArbitraries {
                                 .ofSize(points))
                 .as(CodeCounts::new)
                 .flatMap(code -> Combinators.combine(
-                                text(),
-                                Arbitraries.integers().between(OwnResource.UNREAD, OwnResource.MAX_DIGEST))
+                                text(), Arbitraries.integers().between(OwnResource.UNREAD, OwnResource.MAX_DIGEST))
                         .as(OwnResource::new)
                         .list()
                         .ofMaxSize(3)

@@ -47,8 +47,8 @@ class CountsFileTest {
                 .isEqualTo(counts);
         blocks().stream().map(Block::type).distinct().forEach(Statistics::collect);
         Statistics.coverage(seen -> IntStream.rangeClosed(1, CountsFormat.LAST_TYPE)
- .filter(type -> type != CountsFormat.UNSTAMPED)
- .forEach(type -> seen.check(type).count(files -> files > 0)));
+                .filter(type -> type != CountsFormat.UNSTAMPED)
+                .forEach(type -> seen.check(type).count(files -> files > 0)));
     }
 
     @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)

@@ -43,7 +43,7 @@ public record SavedSuite(
         SavedCode code,
         Drift drift,
         boolean strict,
-        
+
         Set<String> duplicates,
         Optional<OutsideWork> outside) {
 
@@ -181,7 +181,8 @@ public record SavedSuite(
                 SuiteRenamer.rekeyed(details, entry),
                 code,
                 drift,
-                strict, duplicates,
+                strict,
+                duplicates,
                 outside);
     }
 
@@ -251,8 +252,9 @@ public record SavedSuite(
         if (code.hasTotals()) {
             return false;
         }
-        return SuiteCost.methodTotals(suite.tests()).keySet().stream().anyMatch(method -> code.costOf(method).instructions() > 0);
-}
+        return SuiteCost.methodTotals(suite.tests()).keySet().stream()
+                .anyMatch(method -> code.costOf(method).instructions() > 0);
+    }
 
     /** Whether a test of this suite ran with other data than in the baseline, or got further, so that its cost says nothing about the code. */
     public boolean hasOtherData(TestCost test, SuiteCost suite) {

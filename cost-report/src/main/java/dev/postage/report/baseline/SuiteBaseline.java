@@ -42,14 +42,7 @@ public final class SuiteBaseline {
 
     private static SavedSuite empty(String name) {
         return new SavedSuite(
-                BaselineFile.missing(name),
-                Map.of(),
-                SavedCode.NONE,
-                Drift.NONE,
-                false,
-                
-                Set.of(),
-                Optional.empty());
+                BaselineFile.missing(name), Map.of(), SavedCode.NONE, Drift.NONE, false, Set.of(), Optional.empty());
     }
 
     /** The text of a file with this content. */
@@ -118,8 +111,7 @@ public final class SuiteBaseline {
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path attributes = file.resolveSibling(".gitattributes");
-        if (earlier.isEmpty()
-                && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
+        if (earlier.isEmpty() && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
             OutputFile.write(attributes, GIT_ATTRIBUTES);
         }
         OutputFile.write(file, (LeadingComments.of(file) + text).replace("\n", lineEnding()));

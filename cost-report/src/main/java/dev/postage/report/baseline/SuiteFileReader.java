@@ -1,6 +1,5 @@
 package dev.postage.report.baseline;
 
-import java.util.regex.Matcher;
 import dev.postage.report.baseline.syntax.Fields;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.suite.OutsideWork;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -116,7 +116,9 @@ final class SuiteFileReader {
             // these digests leave out feature files, and data outside the default folders
             details.replaceAll((name, known) -> known.withData(known.data().map(SavedSuite.PARTIAL::concat)));
         }
-        return new SavedSuite(file, details,
+        return new SavedSuite(
+                file,
+                details,
                 more.code(complete, resourcesListed),
                 Drift.read(drift),
                 strict,

@@ -25,7 +25,6 @@ final class SuiteRenamer {
                 renames.code(),
                 drift(saved, renames),
                 saved.strict(),
-                
                 saved.duplicates().stream().map(renames::ofRow).collect(Collectors.toSet()),
                 saved.outside());
         // without the build's folders, a class that a partial run did not load looks as if it were gone

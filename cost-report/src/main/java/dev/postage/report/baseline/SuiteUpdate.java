@@ -78,7 +78,6 @@ final class SuiteUpdate {
                 code,
                 earlier.drift().plus(renewal.cause().orElse(""), drift, current).without(rewritten),
                 renewal.strict(),
-                
                 Set.of(),
                 renewal.outside());
     }

@@ -172,6 +172,11 @@ final class SuiteBuilder {
                         each.name(),
                         new TestSuite.Condition(
                                 each.before().orElse(""), each.now().orElse(""))));
-        return new TestSuite.Comparison(baseline, obstacles, judged.missingInBaseline(), judged.platform(), List.copyOf(judged.account().lacking()));
+        return new TestSuite.Comparison(
+                baseline,
+                obstacles,
+                judged.missingInBaseline(),
+                judged.platform(),
+                List.copyOf(judged.account().lacking()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.postage.report.document;
 
-import dev.postage.report.verdict.Lack;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.postage.report.cost.Amount;
@@ -15,6 +14,7 @@ import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.Lack;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
@@ -223,7 +223,7 @@ public record TestSuite(
             Map<String, Condition> obstacles,
             @OmittedIfEmpty List<MetricId> missingMetrics,
             Optional<PlatformEffect> otherPlatform,
- @OmittedIfEmpty List<Lack> lacks) {}
+            @OmittedIfEmpty List<Lack> lacks) {}
 
     /**
      * The two values of a condition. A value that was not recorded is the empty string.

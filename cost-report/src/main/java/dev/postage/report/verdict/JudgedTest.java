@@ -156,7 +156,9 @@ public record JudgedTest(
      * most that the test can have cost.
      */
     boolean leavesOutOneTime(Measure measure) {
-        return measure.phase() == Phase.STEADY && cost.details().isPresent() && entry(Phase.STEADY).isPresent();
+        return measure.phase() == Phase.STEADY
+                && cost.details().isPresent()
+                && entry(Phase.STEADY).isPresent();
     }
 
     /** The limits on growth that it breaks. */

@@ -89,8 +89,8 @@ public record SuiteAccount(
                 .filter(change -> change.kind() == CodeChange.Kind.ADDED)
                 .forEach(change -> rest.remove(change.key()));
         checked.entrySet()
-                .removeIf(each ->  each.getValue().instructions()
-                                < rest.getOrDefault(each.getKey(), Counts.ZERO).instructions());
+                .removeIf(each -> each.getValue().instructions()
+                        < rest.getOrDefault(each.getKey(), Counts.ZERO).instructions());
         return Stream.concat(checked.keySet().stream(), inBackground.stream()).collect(Collectors.toSet());
     }
 

@@ -81,8 +81,7 @@ public final class WideLimits {
      * @param metrics the metrics that were measured
      * @param mainSaving as in {@link Trade}
      */
-    public static JudgedTest check(
-            JudgedTest strict, List<MetricId> metrics,  ToLongFunction<JudgedTest> mainSaving) {
+    public static JudgedTest check(JudgedTest strict, List<MetricId> metrics, ToLongFunction<JudgedTest> mainSaving) {
         if (strict.entry(Phase.STEADY).isEmpty()) {
             return strict;
         }
@@ -94,8 +93,7 @@ public final class WideLimits {
                 .filter(limit -> !includesClassLoading(strict, limit.measure()))
                 .map(strict::check)
                 .map(check -> applies(ADDED_STEPS, strict, check) ? sinceAccepted(strict, check) : check)
-                .map(check ->
-                         applies(ANY_RUN, strict, check) ? inAllRuns(strict, check) : check)
+                .map(check -> applies(ANY_RUN, strict, check) ? inAllRuns(strict, check) : check)
                 // most rows have no I/O at all
                 .filter(check -> check.before().isPresent()
                         && (check.actual().difference() > 0

@@ -42,7 +42,9 @@ final class SuiteBaselineTest {
         assertThat(later.figures().messages()).isEqualTo(19);
         assertThat(later.figures().steady()).isEqualTo(new Counts(133, 19, 1105));
         assertThat(later.fingerprint().entries()).isEqualTo(Map.of("other.agents", "", "unit", "instructions"));
-        assertThat(later.defaultLimits()).map(DefaultLimit::text).containsExactly("instructions<=+5%", "objects<=+0%", "bytes<=+10%+256");
+        assertThat(later.defaultLimits())
+                .map(DefaultLimit::text)
+                .containsExactly("instructions<=+5%", "objects<=+0%", "bytes<=+10%+256");
         assertThat(entries.get("E.handle(I)V first").defaultLimits())
                 .map(DefaultLimit::text)
                 .containsExactly("instructions<=+5%", "objects<=+5%", "bytes<=+10%+256");

@@ -59,7 +59,7 @@ final class ReadAccountTest extends BuiltProjectFixture {
                 .contains("No verdict: no test could be checked (edited)", "2 edited; 1 changed method: 1 not checked");
 
         turnIntoVersion5();
-        
+
         assertThat(read(1, counts(), "--baseline", "main", "--require-checked").err())
                 .contains("needs a baseline that lists all");
     }
@@ -72,8 +72,6 @@ final class ReadAccountTest extends BuiltProjectFixture {
         assertThat(check(4)).contains("no test could be checked (failing)", "2 cannot tell (not checked)");
         read(4, counts(), "--limit", "*:objects<=1");
         read(0, counts(), "--no-baseline");
-
-        
     }
 
     @Test

@@ -87,15 +87,15 @@ final class ReadBaselineTest extends ReadCommandFixture {
         Files.copy(STORED.resolve("bcf328e.tests"), folder.resolve("baselines/main.tests"));
         String counts = STORED.resolve("bcf328e.counts").toAbsolutePath().toString();
 
-        JsonNode now =
-                JSON.readTree(read(3, counts, "--baseline", "main", "--strict", "--json", "-")
-                        .out());
+        JsonNode now = JSON.readTree(
+                read(3, counts, "--baseline", "main", "--strict", "--json", "-").out());
 
         now.path("points").forEach(test -> ((ObjectNode) test).remove(List.of("baseline", "rule")));
         ((ObjectNode) now).remove(List.of("account", "limits"));
-ObjectNode then = (ObjectNode) JSON.readTree(STORED.resolve("bcf328e.json").toFile());
-then.remove("limits");
-assertThat(now).isEqualTo(then);
+        ObjectNode then =
+                (ObjectNode) JSON.readTree(STORED.resolve("bcf328e.json").toFile());
+        then.remove("limits");
+        assertThat(now).isEqualTo(then);
     }
 
     @Test

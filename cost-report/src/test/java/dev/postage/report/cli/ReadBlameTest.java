@@ -37,7 +37,7 @@ final class ReadBlameTest extends ReadCommandFixture {
             List.of(new OwnResource(SETTINGS, 1), new OwnResource("a b.html", OwnResource.UNREAD));
     private int release = 1;
     private int editedMethods;
-    
+
     private long bindInstructions = 100;
     private long objects = 2_186;
 
@@ -49,7 +49,7 @@ final class ReadBlameTest extends ReadCommandFixture {
     @Test
     void readsVersion7() throws IOException {
         Files.writeString(folder.resolve("baselines/main.tests"), Files.readString(STORED.resolve("version-7.tests")));
-check(0, test -> 10_000);
+        check(0, test -> 10_000);
     }
 
     @ParameterizedTest
@@ -76,7 +76,6 @@ check(0, test -> 10_000);
     void aChangedResourceDoesNotExplainSmallGrowth() throws IOException {
         editSettings(2);
         check(0, test -> 11_000, "--strict");
-        
     }
 
     @Test
@@ -86,9 +85,12 @@ check(0, test -> 10_000);
                 text("baselines/main.tests").replace("version 10", "version 6").replaceAll("(?m)^resource.*\n", ""));
         editSettings(2);
 
-assertThat(check(4, test -> 90_000)).startsWith("No verdict: the baseline is too old to show all growth").containsOnlyOnce("again").contains("lacks the list of resources");
-save(90_000);
-check(0, test -> 90_000);
+        assertThat(check(4, test -> 90_000))
+                .startsWith("No verdict: the baseline is too old to show all growth")
+                .containsOnlyOnce("again")
+                .contains("lacks the list of resources");
+        save(90_000);
+        check(0, test -> 90_000);
     }
 
     @Test
@@ -184,7 +186,8 @@ check(0, test -> 90_000);
         List<CodeCounts.Point> details = new ArrayList<>();
         StringBuilder cart = new StringBuilder("class Cart { Object kept;");
         for (int test = 0; test < TESTS; test++) {
-            cart.append("\nvoid m" + test + "() { kept = " + (test < editedMethods ? "\"a\".split(\"a+\")" : "\"a\"") + "; }");
+            cart.append("\nvoid m" + test + "() { kept = " + (test < editedMethods ? "\"a\".split(\"a+\")" : "\"a\"")
+                    + "; }");
             units.add(new CodeCounts.Method(new MethodName("Cart", "m" + test, "()V")));
             Cost one = new Cost(instructions.applyAsLong(test), 218, 0);
             Cost ten = new Cost(10 * one.instructions(), objects, 0);

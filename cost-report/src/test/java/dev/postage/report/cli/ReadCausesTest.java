@@ -193,8 +193,6 @@ final class ReadCausesTest extends ReadCommandFixture {
 
         counts(edited, TESTS, test -> test == 3 ? 3_200 : 1_000, 0);
         assertThat(check(3)).contains("Cart(Cart.java) has changed, and 1 test that may depend on it costs more");
-
-        
     }
 
     @Test
@@ -253,7 +251,7 @@ final class ReadCausesTest extends ReadCommandFixture {
 
     @Test
     void aBaselineWithoutOneTimeWorkFailsOnlyOwnCostsAboveItsTotals() throws IOException {
-Files.writeString(
+        Files.writeString(
                 folder.resolve("baselines/main.tests"),
                 text("baselines/main.tests").replaceAll(" \\| one-time .*", ""));
         counts(original, TESTS, test -> 1_000, 500);

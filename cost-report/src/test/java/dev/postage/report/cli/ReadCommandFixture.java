@@ -93,7 +93,10 @@ abstract class ReadCommandFixture {
 
     /** Saves the baseline {@code main}. */
     void saveMain(String... options) {
-        read(0, Stream.concat(Stream.of("--save-baseline", "main"), Stream.of(options)).toArray(String[]::new));
+        read(
+                0,
+                Stream.concat(Stream.of("--save-baseline", "main"), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     String text(String file) throws IOException {

@@ -87,7 +87,7 @@ final class ReadGateTest extends ReadCommandFixture {
             a tiny test,      100,     2100,   110, 100240, 0
             many objects,     100,     100,    111, 240,    3
             large copies,     100,     100,    10,  100241, 3
-            
+
             """)
     void onlyLargeGrowthFailsUnlessTheGateIsStrict(
             String story, long before, long now, long objects, long bytes, int exitCode) throws IOException {

@@ -77,8 +77,10 @@ final class ReadMeasuredTest extends ReadCommandFixture {
         Files.writeString(
                 folder.resolve("baselines/main.tests"),
                 text("baselines/main.tests").replace(" 9200 0 0 2\n", " 2 0 0\n"));
-        MeteredSuite moved = edited(Edit.SAME_CALLS).test("a", calling(0, 9_100)).test("b", calling(0, 100));
-        MeteredSuite grown = edited(Edit.SAME_CALLS).test("a", calling(0, 9_100)).test("b", calling(0, 9_100));
+        MeteredSuite moved =
+                edited(Edit.SAME_CALLS).test("a", calling(0, 9_100)).test("b", calling(0, 100));
+        MeteredSuite grown =
+                edited(Edit.SAME_CALLS).test("a", calling(0, 9_100)).test("b", calling(0, 9_100));
 
         assertThat(check(4, moved)).contains("lacks the costs of methods");
         check(3, grown);

@@ -138,7 +138,10 @@ final class ReadRenewalTest extends ReadCommandFixture {
         Files.writeString(folder.resolve(FILE), licence + Files.readString(STORED.resolve(name)));
 
         assertThat(save(cart(0, 0))).startsWith(licence + "# This file").contains("gate default");
-        assertThat(save(cart(0, 0), "--strict")).startsWith(licence).containsOnlyOnce("# This file").contains("gate strict");
+        assertThat(save(cart(0, 0), "--strict"))
+                .startsWith(licence)
+                .containsOnlyOnce("# This file")
+                .contains("gate strict");
     }
 
     @Test

@@ -153,6 +153,5 @@ final class ReadTestDataTest extends BuiltProjectFixture {
         buildWithResources(MAIN, TESTS);
 
         assertThat(withOtherData()).hasSameSizeAs(suite().tests());
-        
     }
 }

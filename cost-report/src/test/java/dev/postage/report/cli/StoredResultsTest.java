@@ -54,9 +54,11 @@ final class StoredResultsTest extends ReadCommandFixture {
         "ea548768, suite, suite-same.counts, suite-grown.counts, 0",
         "14fe90ba, suite, suite-same.counts, suite-grown.counts, 0"
     })
-    void countsFailWhatTheyDidAndPassUnlessTheBaselineIsTooOld(StoredRelease release, String baseline, String same, String grown, int exitCodeIfSame) throws IOException {
+    void countsFailWhatTheyDidAndPassUnlessTheBaselineIsTooOld(
+            StoredRelease release, String baseline, String same, String grown, int exitCodeIfSame) throws IOException {
         release.copyTo(folder);
-        assertThat(read(exitCodeIfSame, same, "--baseline", baseline).out()).containsPattern(exitCodeIfSame == 0 ? ": [125] pass" : "lacks work outside the tests");
+        assertThat(read(exitCodeIfSame, same, "--baseline", baseline).out())
+                .containsPattern(exitCodeIfSame == 0 ? ": [125] pass" : "lacks work outside the tests");
         assertThat(read(3, grown, "--baseline", baseline, "--json", "now.json").out())
                 .contains("Shop.order(Shop.java:11) has changed");
 

@@ -63,6 +63,9 @@ final class SuiteIntrinsicsGateIT {
                 folder.resolve("baselines/earlier.tests"),
                 current.replaceAll("( \\| metric)? bytes\\.processed( \\d+)?", ""));
 
-        assertThat(CommandLineRun.of(folder, "read", "new.counts", "--baseline", "earlier").ends(4).out()).contains("lacks some metrics");
+        assertThat(CommandLineRun.of(folder, "read", "new.counts", "--baseline", "earlier")
+                        .ends(4)
+                        .out())
+                .contains("lacks some metrics");
     }
 }

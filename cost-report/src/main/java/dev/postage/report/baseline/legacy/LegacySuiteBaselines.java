@@ -1,9 +1,9 @@
 package dev.postage.report.baseline.legacy;
 
-import dev.postage.report.cost.MetricId;
 import dev.postage.report.baseline.syntax.Escapes;
 import dev.postage.report.baseline.syntax.Line;
 import dev.postage.report.cost.LimitProfile;
+import dev.postage.report.cost.MetricId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,8 @@ final class LegacySuiteBaselines {
         String perRun = "/" + runs.group(2);
         LimitProfile profile = runs.group(1).equals("first") ? LimitProfile.STRICT_FIRST_RUN : LimitProfile.STRICT;
         List<String> limits = MetricId.standard().stream()
-                .map(metric -> metric.displayName() + "<=" + profile.growth(metric.type()).orElseThrow())
+                .map(metric -> metric.displayName() + "<="
+                        + profile.growth(metric.type()).orElseThrow())
                 .toList();
         return Stream.of(
                 "scenario " + name,

@@ -219,7 +219,9 @@ record VerdictSentence(ReportDocument report, PatchCoverage coverage) {
         if (account.results().anyMatch(result -> result == Account.Result.NO_BASELINE)) {
             return "growth cannot be checked without a baseline";
         }
-        if (report.suites().stream().flatMap(suite -> suite.baseline().stream()).anyMatch(saved -> !saved.lacks().isEmpty())) {
+        if (report.suites().stream()
+                .flatMap(suite -> suite.baseline().stream())
+                .anyMatch(saved -> !saved.lacks().isEmpty())) {
             return "the baseline is too old to show all growth";
         }
         if (!account.benchmarksOverBudget().isEmpty()) {

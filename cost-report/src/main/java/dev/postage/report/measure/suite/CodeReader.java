@@ -52,7 +52,7 @@ final class CodeReader {
     private final Map<MethodKey, Long> executed = new HashMap<>();
     private final Map<MethodKey, String> otherThreads = new HashMap<>();
     private final SortedMap<String, SortedSet<String>> resources = new TreeMap<>();
-    
+
     private boolean resourcesListed = true;
 
     /**
@@ -183,7 +183,7 @@ final class CodeReader {
                 built,
                 data,
                 providers,
-                new MainResources(resources,  resourcesListed && !classNames.isEmpty()));
+                new MainResources(resources, resourcesListed && !classNames.isEmpty()));
     }
 
     /** The binary names of the project's classes that the JVMs so far have loaded. */

@@ -1,6 +1,5 @@
 package dev.postage.report.measure.suite;
 
-import dev.postage.report.verdict.suite.BaselineLacks;
 import dev.postage.report.baseline.Baselines;
 import dev.postage.report.baseline.Renewal;
 import dev.postage.report.baseline.SavedSuite;
@@ -21,6 +20,7 @@ import dev.postage.report.verdict.account.SuiteBooks;
 import dev.postage.report.verdict.cause.Base;
 import dev.postage.report.verdict.cause.BaseCommit;
 import dev.postage.report.verdict.cause.Rerun;
+import dev.postage.report.verdict.suite.BaselineLacks;
 import dev.postage.report.verdict.suite.GateRule;
 import dev.postage.report.verdict.suite.RenewalPlanner;
 import dev.postage.report.verdict.suite.SuiteJudge;
@@ -209,8 +209,7 @@ public record SuiteGate(
 
     private Renewal renewal(SuiteCost suite, Optional<SavedSuite> earlier) throws IOException {
         boolean strictly = isStrict(earlier);
-        if (earlier.filter(it ->  it.strict() == strictly)
-                .isEmpty()) {
+        if (earlier.filter(it -> it.strict() == strictly).isEmpty()) {
             return Renewal.complete(strictly);
         }
         SavedSuite saved = earlier.get();

@@ -56,7 +56,8 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
         List<CodeChange> changed = baseline.map(saved -> ChangedMethods.between(saved.code(), suite.code()))
                 .orElse(List.of());
         List<JudgedTest> rows = judged.tests().stream()
-                .map(row -> baseline.isPresent() ? row.decidedBy(ruleOf(
+                .map(row -> baseline.isPresent()
+                        ? row.decidedBy(ruleOf(
                                 row,
                                 Optional.ofNullable(unchecked.get(row.cost().method()))))
                         : row)
@@ -175,7 +176,7 @@ public record SuiteBooks(JudgedSuite judged, Optional<SavedSuite> baseline, bool
                         .map(LimitCheck::waiver)
                         .anyMatch(it -> it.isPresent() && conclusive.stream().noneMatch(kind -> kind.explains(it)))
                 && (strict
-                        || !WideLimits.check(row, judged.cost().metrics(),  base::mainSaving)
+                        || !WideLimits.check(row, judged.cost().metrics(), base::mainSaving)
                                 .grown()
                                 .isEmpty());
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Measures the changed code in each row that has grown, and applies the {@link GrowthRule}s. Not thread-safe. */
-public final class MeasuredRules  {
+public final class MeasuredRules {
     private final SuiteFacts facts;
     private final SuiteChanges changes;
 

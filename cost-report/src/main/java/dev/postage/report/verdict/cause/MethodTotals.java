@@ -35,7 +35,7 @@ final class MethodTotals {
         this.baseline = baseline;
         this.suite = suite;
         this.rows = rows;
- this.knowsTotals = baseline.code().hasTotals();
+        this.knowsTotals = baseline.code().hasTotals();
     }
 
     /**
@@ -93,7 +93,9 @@ final class MethodTotals {
         // what is left are the methods that must have grown in this row
         large.values().removeIf(cost -> !accounts.test((double) (metric.of(cost) - metric.of(row.totalBefore()))));
         boolean sameTotals = !large.isEmpty()
-                && (!knowsTotals || large.keySet().stream().allMatch(key -> hasSameCalls(key) && !accounts.test(-growth(key, metric))))
+                && (!knowsTotals
+                        || large.keySet().stream()
+                                .allMatch(key -> hasSameCalls(key) && !accounts.test(-growth(key, metric))))
                 && rows.stream()
                         .anyMatch(other -> other.knows(metric) && accounts.test(-other.growth(metric) * other.runs()));
         return sameTotals || (!callsMore && comesFirst(row));

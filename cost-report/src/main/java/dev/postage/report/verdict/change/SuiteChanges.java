@@ -42,8 +42,8 @@ public final class SuiteChanges {
         this.now = suite.cost();
         this.inlined = inlined;
         this.code = withNewCode(sameSource, suite.tests());
-        this.reach =
-                new ChangeReach(code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), /* anySetUp= */ true);
+        this.reach = new ChangeReach(
+                code, now.code(), SuiteCost.methodCosts(withoutNewEndpoints(suite.tests())), /* anySetUp= */ true);
         baseline.changedResources(now)
                 .forEach(change -> resources.put(
                         change, now.code().files().classesNaming(change.key().className())));
@@ -82,8 +82,7 @@ public final class SuiteChanges {
     }
 
     private static CodeChange addedTest(MethodKey test) {
-        return new CodeChange(
-                CodeChange.Kind.ADDED, test, "", 0, /* ofTests= */ true, false);
+        return new CodeChange(CodeChange.Kind.ADDED, test, "", 0, /* ofTests= */ true, false);
     }
 
     /** The code of an endpoint that the baseline lacks still counts as having run outside the tests. */

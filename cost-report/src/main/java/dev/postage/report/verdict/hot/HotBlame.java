@@ -208,13 +208,8 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
     private HotCause causeIn(EditedMethod method) {
         CodeChange whole = method.change();
         int line = lineOf(method).orElse(whole.line());
-        CodeChange atLine = new CodeChange(
-                whole.kind(),
-                whole.key(),
-                whole.sourceFile(),
-                line,
-                whole.ofTests(),
-                whole.callsMore());
+        CodeChange atLine =
+                new CodeChange(whole.kind(), whole.key(), whole.sourceFile(), line, whole.ofTests(), whole.callsMore());
         return new HotCause(atLine, /* measured= */ true, actionAt(method, line), method.assignsFieldAt(line));
     }
 

@@ -48,9 +48,11 @@ public final class BaselineLacks {
         if (unchanged) {
             return lacks;
         }
-        addIf(Lack.OUTSIDE_WORK, suite.outside().isPresent() && baseline.outside().isEmpty());
+        addIf(
+                Lack.OUTSIDE_WORK,
+                suite.outside().isPresent() && baseline.outside().isEmpty());
         addIf(Lack.METHOD_COSTS, baseline.lacksMethodCosts(suite));
- ChangeReach reach = new ChangeReach(changes, suite.code(), suite.methodCosts(), /* anySetUp= */ true);
+        ChangeReach reach = new ChangeReach(changes, suite.code(), suite.methodCosts(), /* anySetUp= */ true);
         for (TestCost row : suite.tests()) {
             Optional<SavedSuite.Entry> entry = baseline.findAsWritten(row, Phase.COLD);
             if (entry.isPresent()) {

@@ -52,7 +52,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
         JudgedSuite notable = strict ? marked : marked.map(this::withoutTrifles);
         JudgedSuite small = rules.explain(notable.map(rerun::clear), GrowthSize.SMALL);
         JudgedSuite widened =
-                marked.map(row -> WideLimits.check(row, checked.cost().metrics(),  base::mainSaving));
+                marked.map(row -> WideLimits.check(row, checked.cost().metrics(), base::mainSaving));
         JudgedSuite large = rules.explain(widened.map(rerun::clear), GrowthSize.LARGE);
         return strict ? failOnBoth(large, small) : failOnLarge(large, small);
     }
@@ -71,8 +71,7 @@ public record GateRule(SavedSuite baseline, boolean strict, Rerun rerun, Base ba
         return Stream.concat(Stream.of(mean), otherRuns ? singleRuns(mean) : Stream.empty())
                 .map(part -> part.checked(limits))
                 .filter(JudgedTest::comparesOwnCost)
-                .flatMap(part -> Stream.of(
-                                WideLimits.check(part, suite.metrics(),  base::mainSaving), part)
+                .flatMap(part -> Stream.of(WideLimits.check(part, suite.metrics(), base::mainSaving), part)
                         .limit(strict ? 2 : 1))
                 .map(part -> new OwnGrowth(
                         part,

@@ -1,6 +1,5 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.verdict.Lack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.report.cost.suite.SuiteCost;
@@ -12,6 +11,7 @@ import dev.postage.report.document.section.table.Verbosity;
 import dev.postage.report.measure.suite.SuiteGate;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.verdict.JudgedSuite;
+import dev.postage.report.verdict.Lack;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,12 +75,12 @@ final class ContainerRowsTest {
         assertThat(exitCode(judged)).isEqualTo(4);
     }
 
-/** Checks a change to {@code m0}  against a saved baseline. */
+    /** Checks a change to {@code m0}  against a saved baseline. */
     private JudgedSuite check(String base, String now) throws Exception {
         SuiteGate gate =
                 new SuiteGate(Files.createTempDirectory(folder, "project"), List.of(), MAIN, MAIN, Optional.empty());
         gate.save(suite("", base));
-return gate.judge(suite("m0+", now));
+        return gate.judge(suite("m0+", now));
     }
 
     private SuiteCost suite(String change, String tests) throws Exception {

@@ -83,7 +83,7 @@ final class UncheckedRowsTest {
         SuiteGate gate =
                 new SuiteGate(Files.createTempDirectory(folder, "project"), List.of(), MAIN, MAIN, Optional.empty());
         gate.save(suite("", base));
-return gate.judge(suite("m0+", now));
+        return gate.judge(suite("m0+", now));
     }
 
     private SuiteCost suite(String change, String tests) throws Exception {

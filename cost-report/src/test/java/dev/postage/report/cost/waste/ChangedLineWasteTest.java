@@ -180,12 +180,7 @@ final class ChangedLineWasteTest {
 
     private ChangedLineWaste waste() {
         CodeChange change = new CodeChange(
-                CodeChange.Kind.CHANGED,
-                SELL,
-                "Shop.java",
-                7,
-                /* ofTests= */ false,
-                /* callsMore= */ true);
+                CodeChange.Kind.CHANGED, SELL, "Shop.java", 7, /* ofTests= */ false, /* callsMore= */ true);
         EditedMethod method = new EditedMethod(
                 SELL,
                 change,

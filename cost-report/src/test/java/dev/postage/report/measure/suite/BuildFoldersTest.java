@@ -32,13 +32,13 @@ final class BuildFoldersTest {
         Files.writeString(extra.resolve("orders.csv"), "2");
         BuildFolders build =
                 new BuildFolders(module, output, new BuildLayout(List.of(), List.of(classes), List.of(usual, extra)));
-        
+
         String current = sources(build).digest();
 
         assertThat(sources(build).differFrom(current, SavedCode.NONE)).isFalse();
-Files.writeString(extra.resolve("orders.csv"), "3");
+        Files.writeString(extra.resolve("orders.csv"), "3");
         assertThat(sources(build).differFrom(current, SavedCode.NONE)).isTrue();
-        }
+    }
 
     private static TestInputs sources(BuildFolders build) throws IOException {
         return build.testData(build.classes(true)).of(TEST).orElseThrow();

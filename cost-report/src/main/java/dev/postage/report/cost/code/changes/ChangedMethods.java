@@ -125,7 +125,6 @@ public final class ChangedMethods {
                         : Optional.<MethodCode.SourceLine>empty())
                 .orElse(method.lines().get(0))
                 .number();
-        return new CodeChange(
-                kind, method.key(), method.sourceFile(), line, false, false);
+        return new CodeChange(kind, method.key(), method.sourceFile(), line, false, false);
     }
 }

@@ -13,13 +13,7 @@ import dev.postage.report.runs.MethodKey;
  * @param ofTests whether it is part of the project's tests
  * @param callsMore whether it has a call or an allocation that it did not have
  */
-public record CodeChange(
-        Kind kind,
-        MethodKey key,
-        String sourceFile,
-        int line,
-        boolean ofTests,
-        boolean callsMore) {
+public record CodeChange(Kind kind, MethodKey key, String sourceFile, int line, boolean ofTests, boolean callsMore) {
 
     /** How it differs, starting with the kind that most directly explains growth. */
     public enum Kind {

@@ -117,8 +117,7 @@ public final class CodeDiff {
         MethodKey key = exposed
                 ? new MethodKey(className, MethodCode.MEMBERS, "")
                 : new MethodKey(CompiledClass.topLevel(className), MethodCode.FILE, "");
-        return new CodeChange(
-                Kind.DECLARATION, key, member.sourceFile(), 0, false, false);
+        return new CodeChange(Kind.DECLARATION, key, member.sourceFile(), 0, false, false);
     }
 
     /** A change of a whole class only counts if no more precise one has been found. */
@@ -204,13 +203,7 @@ public final class CodeDiff {
             case MethodCode.DECLARATION, MethodCode.MEMBERS -> Kind.DECLARATION;
             default -> Kind.CHANGED;
         };
-        return new CodeChange(
-                kind,
-                now.key(),
-                now.sourceFile(),
-                line,
-                now.ofTests(),
-                !newCalls.isEmpty());
+        return new CodeChange(kind, now.key(), now.sourceFile(), line, now.ofTests(), !newCalls.isEmpty());
     }
 
     /** The lines from the first place where a method differs; none unless it has lost lines. */
@@ -243,8 +236,7 @@ public final class CodeDiff {
 
     private static CodeChange removed(SavedMethod saved, MethodCode sibling) {
         MethodKey key = new MethodKey(sibling.key().className(), saved.name(), "");
-        return new CodeChange(
-                Kind.REMOVED, key, sibling.sourceFile(), 0, sibling.ofTests(), false);
+        return new CodeChange(Kind.REMOVED, key, sibling.sourceFile(), 0, sibling.ofTests(), false);
     }
 
     private static int firstNumber(Stream<SourceLine> lines) {

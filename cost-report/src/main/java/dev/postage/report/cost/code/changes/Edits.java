@@ -214,12 +214,7 @@ public final class Edits {
                     .findFirst()
                     .orElse(CodeChange.Kind.CHANGED);
             CodeChange whole = new CodeChange(
-                    kind,
-                    key,
-                    change.sourceFile(),
-                    changed.isEmpty() ? change.line() : changed.first(),
-                    false,
-                    false);
+                    kind, key, change.sourceFile(), changed.isEmpty() ? change.line() : changed.first(), false, false);
             boolean onlyInserts = inClass.stream()
                     .filter(each -> ownerOf.apply(each.key()).equals(owner))
                     .allMatch(each -> onlyInserts(type, each, changed));

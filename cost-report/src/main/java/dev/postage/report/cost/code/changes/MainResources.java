@@ -17,8 +17,7 @@ import java.util.stream.Stream;
  * @param digests by name, those of the copies that were read; several modules may have one
  * @param listed false if the counts or the baseline say nothing about resources, so that none counts as changed
  */
-public record MainResources(
-        SortedMap<String, SortedSet<String>> digests,  boolean listed) {
+public record MainResources(SortedMap<String, SortedSet<String>> digests, boolean listed) {
     public static final MainResources UNKNOWN = new MainResources(Collections.emptySortedMap(), false);
 
     /** Settings and queries decide how much work is done more often than texts and templates do. */
@@ -36,12 +35,7 @@ public record MainResources(
                 .filter(name -> listed && before.listed && differs(name, before, whole))
                 .sorted(Comparator.comparing(name -> !LIKELY_CAUSE.matcher(name).find()))
                 .map(name -> new CodeChange(
-                        CodeChange.Kind.RESOURCE,
-                        new MethodKey(name, "<resource>", name),
-                        "",
-                        0,
-                        false,
-                        false))
+                        CodeChange.Kind.RESOURCE, new MethodKey(name, "<resource>", name), "", 0, false, false))
                 .toList();
     }
 
@@ -50,7 +44,9 @@ public record MainResources(
         if (isUnread(name) || before.isUnread(name)) {
             return false;
         }
-        return whole ? !before.read(name).equals(read(name)) : !before.read(name).containsAll(read(name));
+        return whole
+                ? !before.read(name).equals(read(name))
+                : !before.read(name).containsAll(read(name));
     }
 
     /** What a new save records. Unread resources keep their digests, because reading may depend on chance. */

@@ -39,7 +39,6 @@ public record SavedCode(SortedMap<String, List<SavedMethod>> classes, Inventory 
                 .forEach((name, methods) -> classes.put(
                         name,
                         methods.stream()
-                                
                                 .map(method -> SavedMethod.of(
                                         method,
                                         overload(method.key(), methods),

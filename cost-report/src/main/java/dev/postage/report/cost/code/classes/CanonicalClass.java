@@ -29,7 +29,7 @@ final class CanonicalClass extends ClassVisitor {
             Pattern.compile("(lambda|access|ajc)\\$.*|.*(\\$lambda[$-]|_aroundBody).*");
 
     private final ClassWriter header;
-    
+
     private final List<Member> members = new ArrayList<>();
 
     /** The members while the class is being read. Their writers take kilobytes each, so they are not kept. */
@@ -50,9 +50,8 @@ final class CanonicalClass extends ClassVisitor {
     }
 
     private CanonicalClass(ClassWriter header) {
- super(Opcodes.ASM9, header);
+        super(Opcodes.ASM9, header);
         this.header = header;
-        
     }
 
     /** The whole class, which must be readable. */

@@ -31,10 +31,7 @@ public final class ProjectDigester {
     private final Map<String, List<Part>> nests = new TreeMap<>();
 
     private record Part(
-            String className, String position,
-            String digest,
-            CanonicalClass whole,
-            List<MethodCode> methods) {
+            String className, String position, String digest, CanonicalClass whole, List<MethodCode> methods) {
         /** The anonymous classes of one method stay in the order of their numbers. */
         static final Comparator<Part> ORDER = Comparator.comparing(Part::position)
                 .thenComparing(part -> part.className().length())
@@ -83,8 +80,7 @@ public final class ProjectDigester {
         String sourceFile = found.get(0).sourceFile();
         CanonicalClass whole = CanonicalClass.whole(classFile);
         nests.computeIfAbsent(CompiledClass.topLevel(className), name -> new ArrayList<>())
-                .add(new Part(
-                        className, whole.position(), whole.digest().hex(), whole, found));
+                .add(new Part(className, whole.position(), whole.digest().hex(), whole, found));
         if (className.endsWith(PACKAGE_INFO)) {
             methods.add(ofPackage(className, sourceFile, whole.digest()));
         }
@@ -122,6 +118,6 @@ public final class ProjectDigester {
     }
 
     private static MethodCode ofPackage(String className, String sourceFile, Digest digest) {
- return MethodCode.withoutCode(new MethodKey(className, MethodCode.MEMBERS, ""), sourceFile, false, digest);
+        return MethodCode.withoutCode(new MethodKey(className, MethodCode.MEMBERS, ""), sourceFile, false, digest);
     }
 }

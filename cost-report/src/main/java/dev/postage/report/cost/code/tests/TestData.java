@@ -98,15 +98,16 @@ public final class TestData {
         Digest digest = new Digest();
         arguments.stream().map(fragment -> fragment.values.hex()).sorted().forEach(digest::text);
         addFiles(files.stream(), digest);
-        
+
         List<FeatureFile> using =
                 code.stepsOf(test).stream().flatMap(this::featuresUsing).toList();
         using.stream().map(feature -> feature.digest().hex()).sorted().forEach(digest::text);
         addFiles(using.stream().flatMap(feature -> referencesOf(feature.path()).stream()), digest);
-        
+
         return arguments.isEmpty() && files.isEmpty() && using.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new TestInputs(digest.shortHex(), methods(arguments).toList()));
+                : Optional.of(
+                        new TestInputs(digest.shortHex(), methods(arguments).toList()));
     }
 
     private void addFiles(Stream<String> paths, Digest digest) {

@@ -1,6 +1,5 @@
 package dev.postage.report.document.section.suite;
 
-import dev.postage.report.verdict.Lack;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.document.Checked;
 import dev.postage.report.document.NotCompared;
@@ -13,6 +12,7 @@ import dev.postage.report.document.text.PlatformNotes;
 import dev.postage.report.document.text.UncountedMetrics;
 import dev.postage.report.runs.UncountedRuns;
 import dev.postage.report.verdict.ExitCode;
+import dev.postage.report.verdict.Lack;
 import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitCheck.Outcome;
 import dev.postage.report.verdict.Unchecked;
@@ -154,11 +154,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
                 "Requests that used to succeed now fail, so they were not compared: %s.",
                 gaps.failing());
         addList(notes, "request", "In the baseline, but got no request this time: %s.", gaps.vanished());
-        addList(
-                notes,
-                "test",
-                "Compared without the work handed to other threads: %s.",
-                gaps.handedOver());
+        addList(notes, "test", "Compared without the work handed to other threads: %s.", gaps.handedOver());
         return notes;
     }
 
@@ -268,8 +264,10 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
         List<String> notes = new ArrayList<>();
         if (!baseline.lacks().isEmpty()) {
             notes.add("Baseline " + baseline.name() + " lacks "
-                    + PlainText.enumerated(baseline.lacks().stream().map(SuiteWarnings::words).toList())
-                    + ", which could hide growth. Save it again on unchanged code, with --save-baseline " + baseline.name() + ".");
+                    + PlainText.enumerated(
+                            baseline.lacks().stream().map(SuiteWarnings::words).toList())
+                    + ", which could hide growth. Save it again on unchanged code, with --save-baseline "
+                    + baseline.name() + ".");
         }
         baseline.otherPlatform()
                 .ifPresent(effect -> notes.addAll(PlatformNotes.notes(effect, "Baseline " + baseline.name())));
@@ -303,7 +301,7 @@ public record SuiteWarnings(TestSuite suite, boolean upgrade) {
             case SET_UP -> "set-up methods";
             case METRICS -> "some metrics";
             case METHOD_COSTS -> "the costs of methods";
- case TEST_DATA -> "some test data";
+            case TEST_DATA -> "some test data";
             case RESOURCES -> "the list of resources";
             case OUTSIDE_WORK -> "work outside the tests";
         };

@@ -78,10 +78,9 @@ final class FeatureFileTest {
 
     @Test
     void featureFilesArePartOfTheData() {
-String older = sources(Map.of("rates.csv", "19"), "pay").digest();
+        String older = sources(Map.of("rates.csv", "19"), "pay").digest();
 
         assertThat(sources(FILES, "pay").digest()).isNotEqualTo(older);
-        
     }
 
     @Test
