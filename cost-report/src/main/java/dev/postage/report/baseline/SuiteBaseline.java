@@ -111,7 +111,9 @@ public final class SuiteBaseline {
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path attributes = file.resolveSibling(".gitattributes");
-        if (earlier.isEmpty() && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
+        // a user who has deleted the attributes does not get them back with each save
+        boolean newLayout = earlier.isEmpty() || !Files.readString(file).contains(SuiteFileWriter.VERSION);
+        if (newLayout && Files.notExists(attributes, LinkOption.NOFOLLOW_LINKS)) {
             OutputFile.write(attributes, GIT_ATTRIBUTES);
         }
         OutputFile.write(file, (LeadingComments.of(file) + text).replace("\n", lineEnding()));

@@ -136,8 +136,10 @@ final class ReadRenewalTest extends ReadCommandFixture {
     void anEarlierFormatGetsTheDefaultGateAndKeepsItsLicence(String name) throws IOException {
         String licence = "# Licensed to you\n#\n\n";
         Files.writeString(folder.resolve(FILE), licence + Files.readString(STORED.resolve(name)));
+        Files.delete(folder.resolve("baselines/.gitattributes"));
 
         assertThat(save(cart(0, 0))).startsWith(licence + "# This file").contains("gate default");
+        assertThat(text("baselines/.gitattributes")).contains("*.tests merge=union");
         assertThat(save(cart(0, 0), "--strict"))
                 .startsWith(licence)
                 .containsOnlyOnce("# This file")
