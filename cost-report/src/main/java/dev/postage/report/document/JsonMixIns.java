@@ -41,6 +41,7 @@ import dev.postage.report.runs.ThreadTotals;
 import dev.postage.report.runs.Unit;
 import dev.postage.report.verdict.Allowance;
 import dev.postage.report.verdict.Bound;
+import dev.postage.report.verdict.Lack;
 import dev.postage.report.verdict.LargeGrowth;
 import dev.postage.report.verdict.Limit;
 import dev.postage.report.verdict.LimitCheck;
@@ -103,6 +104,7 @@ final class JsonMixIns {
             Map.entry(LargeGrowth.Part.class, KebabCase.class),
             Map.entry(Unchecked.class, KebabCase.class),
             Map.entry(MethodGap.class, KebabCase.class),
+            Map.entry(Lack.class, KebabCase.class),
             Map.entry(Loop.class, KebabCase.class),
             Map.entry(Leaks.Kind.class, KebabCase.class),
             Map.entry(RowKind.class, KebabCase.class),

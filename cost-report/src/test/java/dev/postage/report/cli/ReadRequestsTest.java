@@ -184,6 +184,9 @@ final class ReadRequestsTest extends ReadCommandFixture {
 
         assertThat(check(4, now.row(Kind.LISTENER, "ship", 21_000, 21_000)))
                 .contains("lacks work on other threads", "Compared without the work");
+        output(4, now, "--baseline", "main", "--json", "x.json");
+        assertThat(text("x.json")).containsPattern("\"lacks\" : \\[\\s+\"other-threads\"");
+        assertThat(run(4, "merge", "x.json").out()).contains("lacks work on other threads");
         check(3, service("heavier").row(Kind.LISTENER, "ship", 1_000, 1_100));
     }
 
