@@ -202,7 +202,7 @@ public final class Baselines {
         Files.createDirectories(folder);
         SortedMap<String, Recorded> stored = BaselineReader.readOrEmpty(file);
         SortedMap<String, Recorded> entries = new TreeMap<>(baseline.scenarios());
-        // an untouched entry of an older file may list every method, and summarizing it could change its verdicts
+        // an untouched entry may list every method, and summarising it would lose what it holds
         entries.replaceAll((scenario, entry) -> entry.equals(stored.get(scenario)) ? entry : PackageSummary.of(entry));
         OutputFile.write(file, LeadingComments.of(file) + BaselineWriter.text(entries));
         new DetailFiles(folder).write(baseline.name(), baseline.scenarios());

@@ -43,7 +43,6 @@ public record SavedSuite(
         SavedCode code,
         Drift drift,
         boolean strict,
-
         Set<String> duplicates,
         Optional<OutsideWork> outside) {
 

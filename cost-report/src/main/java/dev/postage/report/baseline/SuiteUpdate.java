@@ -116,8 +116,12 @@ final class SuiteUpdate {
                 || suite.tests().stream().anyMatch(test -> renewal.of(test) == Renewal.Action.REWRITE);
         boolean allRewritten = suite.tests().stream()
                 .allMatch(test -> test.row().unfinished() || renewal.of(test) == Renewal.Action.REWRITE);
-        if (allRan && (allRewritten || earlier.lacksMethodCosts(suite))) {
+        if (allRan && allRewritten) {
             return loaded;
+        }
+        if (earlier.lacksMethodCosts(suite)) {
+            // the costs of only some tests are better than none, and the others may have been deleted
+            return earlier.code().retaining(name -> !loaded.knows(name)).updatedBy(suite.code(), Optional.of(methodCosts));
         }
         SavedCode updated = earlier.code()
                 .updatedBy(suite.code(), Optional.of(methodCosts).filter(costs -> allRan || earlier.isMostlyIn(suite)));

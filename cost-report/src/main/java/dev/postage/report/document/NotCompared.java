@@ -30,7 +30,7 @@ public record NotCompared(
                 .toList();
         List<String> handedOver = judged.tests().stream()
                 .filter(row -> row.cost().lacksHandedOver()
-                        || (row.predatesHandedOver() && !row.compared().equals(row.cost())))
+                        || (row.entryLacksHandedOver() && !row.compared().equals(row.cost())))
                 .map(row -> row.cost().names().get(0))
                 .toList();
         return Stream.of(changes, gaps.vanished(), gaps.failing(), handedOver).allMatch(List::isEmpty)

@@ -58,7 +58,7 @@ public record JudgedTest(
 
     /** The part of its cost that the baseline has too, which is what limits on growth apply to. */
     public TestCost compared() {
-        if (predatesHandedOver()) {
+        if (entryLacksHandedOver()) {
             return cost.withoutHandedOver();
         }
         // a second request, perhaps from a new test, must not end the check of the first
@@ -70,7 +70,7 @@ public record JudgedTest(
     }
 
     /** Whether the baseline counted this listener without the work that it hands over. It is then judged like a test. */
-    public boolean predatesHandedOver() {
+    public boolean entryLacksHandedOver() {
         return cost.row().kind() != RowKind.TEST
                 && firstBefore.filter(entry -> entry.request().isEmpty()).isPresent();
     }
@@ -94,7 +94,7 @@ public record JudgedTest(
         return entry(phase).map(SavedSuite.Entry::costs);
     }
 
-    /** Whether both this run and the baseline tell the test's own cost from one-time work.  */
+    /** Whether both this run and the baseline tell the test's own cost from one-time work. */
     public boolean comparesOwnCost() {
         return cost.details().isPresent()
                 && entry(Phase.STEADY).flatMap(SavedSuite.Entry::details).isPresent();

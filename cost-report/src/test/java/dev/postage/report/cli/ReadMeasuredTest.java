@@ -210,4 +210,16 @@ final class ReadMeasuredTest extends ReadCommandFixture {
 
         assertThat(text("baselines/main.tests")).contains("baseline-version 10", " 100 0 0 1\n");
     }
+
+    @Test
+    void savingAddsTheTotalsAlthoughATestIsGone() throws IOException {
+        save(suite().test("a", calling(0, 100)).test("gone", calling(0, 100)));
+        Files.writeString(
+                folder.resolve("baselines/main.tests"),
+                text("baselines/main.tests").replace(" 200 0 0 2\n", " 2 0 0\n").replace(".gone()V", "Gone.a()V"));
+
+        save(suite().test("a", calling(0, 100)));
+
+        assertThat(text("baselines/main.tests")).contains("Gone.a()V", " 100 0 0 1\n");
+    }
 }

@@ -94,7 +94,7 @@ public final class ChangeReach {
             case CHANGED -> setsUp || change.key().name().startsWith("<");
             // adding or deleting one test says nothing about the others
             case REMOVED -> !change.ofTests();
-            // the coarser digests also change with each new method, which is too weak a lead for all users of a class
+            // a change of the whole class may be only a new method, which is too weak a lead for all users of a class
             case DECLARATION -> !change.ofTests() && change.key().name().equals(MethodCode.DECLARATION);
             case ADDED, LIBRARY, RESOURCE -> false;
         };

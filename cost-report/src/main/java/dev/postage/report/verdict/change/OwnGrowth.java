@@ -42,7 +42,7 @@ public record OwnGrowth(JudgedTest test, List<LimitCheck> grown) {
 
     /** Whether it is judged as an endpoint, listener or job. */
     public boolean isRequest() {
-        return test.cost().row().isRequest() && !test.predatesHandedOver();
+        return test.cost().row().isRequest() && !test.entryLacksHandedOver();
     }
 
     /** Whether its code is known and its arguments are the same, so that only a change of code should make it grow. */

@@ -1,5 +1,6 @@
 package dev.postage.report.verdict.suite;
 
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
@@ -48,9 +49,8 @@ public final class BaselineLacks {
         if (unchanged) {
             return lacks;
         }
-        addIf(
-                Lack.OUTSIDE_WORK,
-                suite.outside().isPresent() && baseline.outside().isEmpty());
+        // only a run of nearly all tests can save these totals
+        addIf(Lack.OUTSIDE_WORK, suite.outside().isPresent() && baseline.outside().isEmpty() && baseline.isMostlyIn(suite));
         addIf(Lack.METHOD_COSTS, baseline.lacksMethodCosts(suite));
         ChangeReach reach = new ChangeReach(changes, suite.code(), suite.methodCosts(), /* anySetUp= */ true);
         for (TestCost row : suite.tests()) {
@@ -58,7 +58,7 @@ public final class BaselineLacks {
             if (entry.isPresent()) {
                 inspect(entry.get(), row);
             } else if (row.isSetUp()) {
-                addIf(Lack.SET_UP, meetsOnlyMainChanges(reach, row) && preparesKnownTests(row));
+                addIf(Lack.SET_UP, meetsOnlyMainChanges(reach, row) && !runsNewTestCode(row) && preparesKnownTests(row));
             }
         }
         return lacks;
@@ -78,7 +78,7 @@ public final class BaselineLacks {
 
     private boolean lacksHandedOver(TestCost row) {
         return row.row().isRequest()
-                ? JudgedTest.unchecked(row, Optional.of(baseline)).predatesHandedOver()
+                ? JudgedTest.unchecked(row, Optional.of(baseline)).entryLacksHandedOver()
                 : row.ownThread().isPresent() && baseline.hasOwnThreadOnly(row);
     }
 
@@ -86,6 +86,21 @@ public final class BaselineLacks {
     private static boolean meetsOnlyMainChanges(ChangeReach reach, TestCost setUp) {
         Set<CodeChange> reached = reach.of(setUp).keySet();
         return !reached.isEmpty() && reached.stream().noneMatch(CodeChange::ofTests);
+    }
+
+    private boolean runsNewTestCode(TestCost setUp) {
+        for (CompiledClass type : suite.code().files().loaded()) {
+            if (type.ofTests() && !baseline.code().knows(type.name()) && runs(setUp, type)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean runs(TestCost row, CompiledClass type) {
+        return row.details().stream()
+                .flatMap(details -> details.uses().stream())
+                .anyMatch(use -> use.code().className().equals(type.name()));
     }
 
     private boolean preparesKnownTests(TestCost setUp) {

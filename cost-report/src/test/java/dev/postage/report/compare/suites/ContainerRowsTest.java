@@ -75,6 +75,13 @@ final class ContainerRowsTest {
         assertThat(exitCode(judged)).isEqualTo(4);
     }
 
+    @Test
+    void aContainerInANewClassIsMerelyNew() throws Exception {
+        JudgedSuite judged = check("a=10", "a=10; b=10 set-up:b=1k set-up:m0=50");
+
+        assertThat(judged.account().lacking()).isEmpty();
+    }
+
     /** Checks a change to {@code m0}  against a saved baseline. */
     private JudgedSuite check(String base, String now) throws Exception {
         SuiteGate gate =
