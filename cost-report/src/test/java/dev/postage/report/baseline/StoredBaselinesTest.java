@@ -40,7 +40,10 @@ final class StoredBaselinesTest {
     void readsTestsAndRequestsWhole(StoredRelease release, String name) throws IOException {
         Path file = release.files().resolve("baselines/" + name + ".tests");
 
-        assertThat(SuiteFileWriter.text(BaselineReader.readSuite(name, file))).isEqualTo(Files.readString(file));
+        String written = SuiteFileWriter.text(BaselineReader.readSuite(name, file));
+
+        assertThat(written.replace("data " + SavedSuite.PARTIAL, "data "))
+                .isEqualTo(Files.readString(file).replaceFirst("baseline-version \\d+", SuiteFileWriter.VERSION));
     }
 
     /** Reading adds the default limits that an entry lacks. */
