@@ -121,7 +121,9 @@ final class SuiteUpdate {
         }
         if (earlier.lacksMethodCosts(suite)) {
             // the costs of only some tests are better than none, and the others may have been deleted
-            return earlier.code().retaining(name -> !loaded.knows(name)).updatedBy(suite.code(), Optional.of(methodCosts));
+            return earlier.code()
+                    .retaining(name -> !loaded.knows(name))
+                    .updatedBy(suite.code(), Optional.of(methodCosts));
         }
         SavedCode updated = earlier.code()
                 .updatedBy(suite.code(), Optional.of(methodCosts).filter(costs -> allRan || earlier.isMostlyIn(suite)));

@@ -1,6 +1,5 @@
 package dev.postage.report.verdict.suite;
 
-import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.baseline.DefaultLimit;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.baseline.SuiteLimits;
@@ -9,6 +8,7 @@ import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.code.changes.CodeChange;
 import dev.postage.report.cost.code.changes.CodeDiff;
 import dev.postage.report.cost.code.changes.MainResources;
+import dev.postage.report.cost.code.classes.CompiledClass;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
 import dev.postage.report.verdict.JudgedTest;
@@ -50,7 +50,9 @@ public final class BaselineLacks {
             return lacks;
         }
         // only a run of nearly all tests can save these totals
-        addIf(Lack.OUTSIDE_WORK, suite.outside().isPresent() && baseline.outside().isEmpty() && baseline.isMostlyIn(suite));
+        addIf(
+                Lack.OUTSIDE_WORK,
+                suite.outside().isPresent() && baseline.outside().isEmpty() && baseline.isMostlyIn(suite));
         addIf(Lack.METHOD_COSTS, baseline.lacksMethodCosts(suite));
         ChangeReach reach = new ChangeReach(changes, suite.code(), suite.methodCosts(), /* anySetUp= */ true);
         for (TestCost row : suite.tests()) {
@@ -58,7 +60,9 @@ public final class BaselineLacks {
             if (entry.isPresent()) {
                 inspect(entry.get(), row);
             } else if (row.isSetUp()) {
-                addIf(Lack.SET_UP, meetsOnlyMainChanges(reach, row) && !runsNewTestCode(row) && preparesKnownTests(row));
+                addIf(
+                        Lack.SET_UP,
+                        meetsOnlyMainChanges(reach, row) && !runsNewTestCode(row) && preparesKnownTests(row));
             }
         }
         return lacks;
