@@ -39,7 +39,11 @@ public final class CountedJvm {
     public static void count(JavaHome java, List<Definition> workloads, Path countsFile)
             throws LaunchException, InterruptedException {
         ChildJvm jvm = new ChildJvm(
-                java, Mode.quickest(java), new AgentOptions(AgentJar.find(), false, true), HugePages.here(), System.getenv());
+                java,
+                Mode.quickest(java),
+                new AgentOptions(AgentJar.find(), false, true),
+                HugePages.here(),
+                System.getenv());
         ScenarioPlan plan = plan(workloads);
         try (Cleanup cleanup = new Cleanup()) {
             Path folder = TempFolder.make(cleanup);
