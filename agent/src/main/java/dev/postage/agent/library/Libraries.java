@@ -81,7 +81,10 @@ public final class Libraries {
         return Kafka.RECORD.matches(className);
     }
 
-    /** Whether a class that casts to such a type may be handling messages. The classes of a relocated library only pass them on. */
+    /**
+     * Whether a class that casts to such a type may be handling messages. The classes of a relocated library only pass
+     * them on.
+     */
     public static boolean mayHandle(String className, String messageType) {
         String root = messageType.substring(0, messageType.length() - Kafka.RECORD_IN_ROOT.length());
         return root.equals(Kafka.ROOT) || !className.startsWith(root);

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Converts a scenario's entry that an earlier agent measured to today's model. An entry has no version of its own, so its content
- * shows what it lacks. A file keeps its other entries when one is saved, so converting an entry twice must change nothing.
+ * Converts a scenario's entry that an earlier agent measured to today's model. An entry has no version of its own, so
+ * its content shows what it lacks. A file keeps its other entries when one is saved, so converting an entry twice must
+ * change nothing.
  */
 final class EntryMigration {
     /** Those without a revision, and those before the third. */

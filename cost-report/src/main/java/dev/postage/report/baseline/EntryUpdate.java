@@ -82,7 +82,10 @@ record EntryUpdate(Recorded earlier, Recorded now) {
                 .toList();
     }
 
-    /** Whether an entry of a fingerprint describes the program or the agent's release, which never prevents a comparison. */
+    /**
+     * Whether an entry of a fingerprint describes the program or the agent's release, which never prevents a
+     * comparison.
+     */
     static boolean isIncidental(String name) {
         return name.startsWith(Fingerprint.PROGRAM) || name.equals(Fingerprint.AGENT_VERSION);
     }

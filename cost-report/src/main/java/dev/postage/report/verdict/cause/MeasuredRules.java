@@ -36,7 +36,9 @@ public final class MeasuredRules {
         this.changes = changes;
     }
 
-    /** The same suite with causes and waivers. A row stays as it is if its own cost cannot be told from one-time work. */
+    /**
+     * The same suite with causes and waivers. A row stays as it is if its own cost cannot be told from one-time work.
+     */
     public JudgedSuite explain(JudgedSuite checked, GrowthSize size) {
         Map<MethodKey, JudgedTest> judged = new HashMap<>();
         CauseList causes = new CauseList(changes.changedResources());

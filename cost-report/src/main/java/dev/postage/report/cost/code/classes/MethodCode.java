@@ -32,7 +32,9 @@ public record MethodCode(
     /** The name of the pseudo-method for a class's supertypes, fields and annotations. */
     public static final String DECLARATION = "<class>";
 
-    /** Names a change in what a class declares, such as an annotation of a member, and the pseudo-method of a package. */
+    /**
+     * Names a change in what a class declares, such as an annotation of a member, and the pseudo-method of a package.
+     */
     public static final String MEMBERS = "<members>";
 
     /** Names any other change in a top-level class and its nested classes that no single method has. */
