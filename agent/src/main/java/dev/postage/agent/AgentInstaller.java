@@ -1,5 +1,7 @@
 package dev.postage.agent;
 
+import dev.postage.agent.collect.RunningTests;
+import dev.postage.agent.boot.PostageLongTests;
 import dev.postage.agent.boot.PostageAddresses;
 import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
@@ -129,6 +131,7 @@ final class AgentInstaller {
             PostageHotSlots.enable();
             if (options.methods().isPresent()) {
                 PostageMethodCosts.enable(options.byLine());
+                PostageLongTests.calls = options.unmetered();
                 PostageFastPath.off =
                         System.getProperty("postage.test.fastPath", "").equals("off");
             }
@@ -162,6 +165,9 @@ final class AgentInstaller {
         ClassOrigins origins = new ClassOrigins(watched, options.scaffolding());
         InvocationCosts points =
                 new InvocationCosts(instrumentation, registry, coverage, origins, options.skipsFailures());
+        if (options.progress().isPresent()) {
+            points.showProgress(new RunningTests(options.progress().get()));
+        }
         if (options.apart() && !options.pinned() && unit == CountingUnit.OUTSIDE_INTRINSICS) {
             AgentCompilation.limitToFirstCompiler(instrumentation, options.out());
         }

@@ -47,7 +47,7 @@ public final class PostageFastPath {
     /** As {@link PostageMethodCosts#begins(int, int, String)}. */
     @DontInline
     public static void begins(int classNumber, int number, String name) {
-        if (!push(recentMeter(), classNumber, number, CALLS, 0)) {
+        if (!push(recentMeter(), classNumber, number, CALLS, 0) && !needsNoMeter(recentState())) {
             PostageMethodCosts.begins(classNumber, number, name);
         }
     }
@@ -55,7 +55,7 @@ public final class PostageFastPath {
     /** As {@link PostageMethodCosts#lambdaBegins}. */
     @DontInline
     public static void lambdaBegins(int classNumber, int number, String name) {
-        if (!push(recentMeter(), classNumber, number, DEFERRED, 0)) {
+        if (!push(recentMeter(), classNumber, number, DEFERRED, 0) && !needsNoMeter(recentState())) {
             PostageMethodCosts.lambdaBegins(classNumber, number, name);
         }
     }
@@ -84,7 +84,7 @@ public final class PostageFastPath {
         PostageThread state = recentState();
         if (place > 0
                 && state.bufferedThread == Thread.currentThread()
-                && pop(state.methodMeter, classNumber, number, instructions & UNSIGNED)) {
+                && (pop(state.methodMeter, classNumber, number, instructions & UNSIGNED) || needsNoMeter(state))) {
             addToBuffer(state.buffer, place, instructions & UNSIGNED);
         } else {
             returnsSlowly(instructions, classNumber, slot, number);
@@ -107,6 +107,9 @@ public final class PostageFastPath {
                 return state;
             }
         }
+        if (needsNoMeter(state)) {
+            return state;
+        }
         leafBeginsWithFrame(classNumber, number, name);
         return null;
     }
@@ -115,11 +118,15 @@ public final class PostageFastPath {
     public static void leafReturns(int instructions, int classNumber, int slot, int number, PostageThread state) {
         int place = PostageHotSlots.place(classNumber, slot);
         PostageMethodMeter meter = state == null ? null : state.methodMeter;
+        long amount = instructions & UNSIGNED;
+        if (meter == null && state != null && place > 0 && state.buffer != null) {
+            addToBuffer(state.buffer, place, amount);
+            return;
+        }
         if (meter == null || meter.leaf <= 0) {
             leafReturnsWithFrame(instructions, classNumber, slot, number);
             return;
         }
-        long amount = instructions & UNSIGNED;
         int tally = TALLY_WIDTH * PostageHotSlots.leaves[place];
         addToBuffer(state.buffer, place, amount);
         add(meter.tallies, tally + TALLIED_CALLS, 1);
@@ -180,6 +187,12 @@ public final class PostageFastPath {
         return state.thread == Thread.currentThread() ? state.methodMeter : null;
     }
 
+    /** Whether it is the current thread's, in one-time work or a long test. A thread without a sheet is given a meter. */
+    @ForceInline
+    private static boolean needsNoMeter(PostageThread state) {
+        return state.methodMeter == null && state.sheet != null && state.thread == Thread.currentThread();
+    }
+
     @ForceInline
     private static void addToBuffer(long[] buffer, int place, long amount) {
         UNSAFE.putLong(buffer, PostageBuffers.base + (long) Long.BYTES * (place >> PostageBuffers.BLOCK_BITS), 1);
@@ -201,7 +214,7 @@ public final class PostageFastPath {
     @ForceInline
     private static boolean push(PostageMethodMeter meter, int classNumber, int number, int counted, int flags) {
         int row = meter != null && meter.leaf == 0 ? meter.find(classNumber, number) : 0;
-        if (row == 0 || meter.top + 1 == meter.stack.length) {
+        if (row == 0 || meter.top + 1 == meter.stack.length || meter.callsLeft < 0) {
             return false;
         }
         int caller = meter.top;
@@ -219,6 +232,7 @@ public final class PostageFastPath {
         meter.cells[row + counted] += outermost;
         meter.stack[caller + 1] = row << FLAG_BITS | flags | outermost * OUTERMOST;
         meter.top = caller + 1;
+        meter.callsLeft--;
 
         return true;
     }

@@ -78,6 +78,9 @@ public final class PostageMethodMeter extends PostageMethodRows {
     /** The row of the leaf that is running. Otherwise 0 if the fast path is open, or {@link #SLOW}. */
     int leaf = SLOW;
 
+    /** Negative once its test is {@linkplain PostageLongTests long}. */
+    long callsLeft = PostageLongTests.calls;
+
     private long compilingBefore;
 
     /** The running totals from {@link #LEFT_OUT} on. */
@@ -100,6 +103,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
         locks = null;
         paused = false;
         framesWithRare = 0;
+        callsLeft = PostageLongTests.calls;
     }
 
     /** @param counted the column that counts the entry */
@@ -170,6 +174,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
         }
         starts[top * TOTALS + STOPWATCH] -= instructions;
         afterMock = -1;
+        callsLeft--;
         cells[row + DEPTH]++;
         stack[++top] = row << FLAG_BITS | flags | (outermost ? OUTERMOST : 0);
         chooseNextPath();
@@ -313,6 +318,7 @@ public final class PostageMethodMeter extends PostageMethodRows {
             noteTotals(0);
         }
         paused = !paused;
+        callsLeft -= PostageLongTests.CALLS_PER_PAUSE;
         leaf = SLOW;
     }
 

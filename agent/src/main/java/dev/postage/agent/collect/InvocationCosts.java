@@ -56,6 +56,8 @@ public final class InvocationCosts {
     /** Set before counting begins. */
     private Optional<RequestCosts> requests = Optional.empty();
 
+    private Optional<RunningTests> progress = Optional.empty();
+
     /** Runs of suspend functions that have their result while one of their slices is still running. */
     private final List<SuspendedInvocation> finishing = new ArrayList<>();
 
@@ -83,6 +85,11 @@ public final class InvocationCosts {
     public RequestCosts trackRequests(SnapshotRecorder marks, boolean rowsAsThreads, LiveSnapshots snapshots) {
         requests = Optional.of(new RequestCosts(sums, points, marks, rowsAsThreads, snapshots));
         return requests.get();
+    }
+
+    /** Reports each test that begins or ends. To be called before counting begins. */
+    public void showProgress(RunningTests running) {
+        progress = Optional.of(running);
     }
 
     /** Gives requests a moment to end before the counters are read. */
@@ -172,6 +179,9 @@ public final class InvocationCosts {
         } else {
             execution.test = testRun(point, nested ? (TestRun) PostageTest.of(state) : null, false);
         }
+        if (progress.isPresent() && point.kind == ServiceCounts.Kind.TEST && call == null) {
+            progress.get().begins(execution, point.name());
+        }
         startCounting(state, classNumber, execution);
     }
 
@@ -227,6 +237,9 @@ public final class InvocationCosts {
             add(execution, collect(state, execution), thrown);
         } else {
             state.currentInvocation = execution.around;
+        }
+        if (progress.isPresent() && !(execution instanceof PostageSlice)) {
+            progress.get().ends(execution);
         }
         if (execution.test != null && execution.point != null) {
             requests.orElseThrow().tests.settleWaiting();

@@ -24,7 +24,7 @@ final class OptionParser {
             "valid keys are out (required), delivery, test, apart, requests, own, snapshots, inside, "
                     + "expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
                     + "scaffolding, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
-                    + "contacts, isolated and hold";
+                    + "unmetered, progress, contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -59,6 +59,8 @@ final class OptionParser {
     private boolean longTimeouts;
     private boolean fixedSeeds;
     private boolean skipsFailures;
+    private long unmetered = Long.MAX_VALUE;
+    private Optional<Path> progress = Optional.empty();
     private String requests = "";
     private long snapshotSeconds = LiveSnapshots.AUTOMATIC;
     private Optional<Path> startupJar = Optional.empty();
@@ -126,6 +128,8 @@ final class OptionParser {
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
             case "seeds" -> fixedSeeds = OptionValues.choice(key, value, "fixed", "usual");
             case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
+            case "unmetered" -> unmetered = OptionValues.number(key, value);
+            case "progress" -> progress = Optional.of(OptionValues.path(key, CountsFileLock.unusedName(value)));
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
             case "unit" -> unit = Optional.of(OptionValues.unit(value));
             case "woven" -> cacheFile = Optional.of(OptionValues.path(key, value));
@@ -206,7 +210,9 @@ final class OptionParser {
                 skipsFailures,
                 !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods,
                 byLine,
-                List.copyOf(scaffolding));
+                List.copyOf(scaffolding),
+ unmetered,
+ progress);
     }
 
     private void setMethods(String key, String value) {

@@ -1,5 +1,6 @@
 package dev.postage.agent.runtime;
 
+import dev.postage.agent.boot.PostageLongTests;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePages;
 import dev.postage.agent.boot.PostageRepeats;
@@ -112,10 +113,13 @@ public final class CountingTransformer implements ClassFileTransformer {
         }
     }
 
-    private static void reserve(int number, InstrumentedClass type, boolean mainCode) {
+    private static void reserve(int number, InstrumentedClass type, boolean byCall) {
         PostagePages.reserve(number, type.extent().slots());
         if (PostageMethodCosts.on) {
-            MethodMeters.describe(number, type.sites().sites(), mainCode);
+            MethodMeters.describe(number, type.sites().sites(), byCall);
+        }
+        if (byCall) {
+            PostageLongTests.hasChanged(number);
         }
     }
 

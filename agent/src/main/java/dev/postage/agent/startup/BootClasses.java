@@ -72,6 +72,7 @@ public final class BootClasses {
         lazy("PostageAgentOverhead"),
         lazy("PostageDeliveries"),
         early("PostageInvocations"),
+        early("PostageLongTests"),
         early("PostageSeeds"),
         early("PostageUncounted"),
         early("PostagePaths"),

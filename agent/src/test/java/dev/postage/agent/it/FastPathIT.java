@@ -1,5 +1,7 @@
 package dev.postage.agent.it;
 
+import org.junit.jupiter.api.Test;
+import dev.postage.agent.counts.PointCounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CodeCounts;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares the meter's fast path with the plain one. */
+/** Compares the meter's fast path with the plain one, and with that of a long test, which has no meter. */
 @Tag("ci")
 class FastPathIT {
     @TempDir
@@ -46,22 +48,61 @@ class FastPathIT {
         assertThat(fast.get("fails get(I)I").events()).containsEntry(InclusiveCost.THROWN, 1_111L);
     }
 
-    /** By test and method. */
+    @Test
+    void aLongTestKeepsItsExactTotalsAndTheCodeThatItRan() throws IOException {
+        RawCounts metered = run("on", "on", "");
+        RawCounts unmetered = run("on", "on", ",unmetered=3000");
+
+        assertThat(ownTotals(unmetered)).isEqualTo(ownTotals(metered));
+        assertThat(costs(unmetered))
+                .containsKeys("scans <unmetered>", "callsLeavesItself <unmetered>", "fails <unmetered>")
+                .doesNotContainKey("scans get(I)I")
+                .containsEntry("overflows triangle(I)J", costs(metered).get("overflows triangle(I)J"));
+    }
+
+    @Test
+    void aLongTestThatRunsAChangedFileKeepsItsMeter() throws IOException {
+        assertThat(costs(run("changed-files", "on", ",unmetered=3000"))).isEqualTo(costs("changed-files", "on"));
+    }
+
+    /** By test, its instructions and objects without one-time work, and what each method cost by itself. */
+    private static Map<String, List<Long>> ownTotals(RawCounts counts) {
+        CodeCounts code = counts.code().orElseThrow();
+        Map<String, List<Long>> totals = new TreeMap<>();
+        for (int i = 0; i < counts.points().size(); i++) {
+            String test = counts.points().get(i).method().name();
+            PointCounts.Cost all = counts.points().get(i).first();
+            PointCounts.Cost oneTime = code.points().get(i).firstOneTime();
+            totals.put(test, List.of(all.instructions() - oneTime.instructions(), all.blocks() - oneTime.blocks()));
+            for (CodeCounts.Use use : code.points().get(i).uses()) {
+                totals.put(test + " " + code.units().get(use.unit()), List.of(use.instructions(), use.blocks()));
+            }
+        }
+        return totals;
+    }
+
     private static Map<String, InclusiveCost> costs(String methods, String fastPath) throws IOException {
-        Path out = folder.resolve(methods + "-" + fastPath + ".counts");
+        return costs(run(methods, fastPath, ""));
+    }
+
+    private static RawCounts run(String methods, String fastPath, String options) throws IOException {
+        Path out = Files.createTempDirectory(folder, "run").resolve("grid.counts");
         String option =
                 methods.equals("changed-files") ? folder.resolve(methods).toString() : methods;
         List<String> command = List.of(
                 "-XX:-OmitStackTraceInFastThrow",
                 "-Dpostage.test.fastPath=" + fastPath,
-                "-javaagent:%s=out=%s,%s,methods=%s,test=@grid.GridTest$Case"
-                        .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), option),
+                "-javaagent:%s=out=%s,%s,methods=%s,test=@grid.GridTest$Case%s"
+                        .formatted(ChildRun.AGENT, out, GrowingCache.option(TestJdk.tested()), option, options),
                 "-cp",
                 folder.resolve("test-classes") + File.pathSeparator + folder.resolve("classes"),
                 "grid.GridTest");
         assertThat(ChildJvm.run(TestJdk.tested(), command, folder)).isEqualTo(new ChildJvm.Ended(0, "", ""));
+        return CountsReader.read(out);
+    }
 
-        RawCounts counts = CountsReader.read(out);
+    /** By test and method. */
+    private static Map<String, InclusiveCost> costs(RawCounts counts) {
         CodeCounts code = counts.code().orElseThrow();
         Map<String, InclusiveCost> costs = new TreeMap<>();
         for (int i = 0; i < counts.points().size(); i++) {

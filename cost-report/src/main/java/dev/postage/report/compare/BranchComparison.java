@@ -105,7 +105,13 @@ record BranchComparison(SideMeter meter, CommitOptions options, List<Path> outpu
         // the working tree is a base once it is committed, but a pull request's is counted again after its merge
         boolean becomesBase =
                 new BuildEvent(console.environment()).pullRequest().isEmpty();
-        TestComparison.Branch branch = new TestComparison.Branch(base, now, changes, becomesBase);
+        // limits, the strict gate and hot methods also judge small growth in code that has not changed
+        boolean totalsSuffice = options.checks().limits().isEmpty()
+                && !options.checks().strict()
+                && options.checks().hot().isEmpty()
+                && !HotMarks.areIn(repository, now)
+                && !HotMarks.areIn(repository, base);
+        TestComparison.Branch branch = new TestComparison.Branch(base, now, changes, becomesBase, totalsSuffice);
         CommitComparison comparison =
                 new CommitComparison(new TestComparison(checkout, branch, options, cache, folder, own), findings);
         // the notes on the base come first, because a failure has room for only a few notes

@@ -74,6 +74,11 @@ final class HotMarks {
         return finder.paths();
     }
 
+    /** Whether a commit marks any method as hot. */
+    static boolean areIn(WorkingCopy repository, Commit commit) throws LaunchException, InterruptedException {
+        return !HotMark.in(repository.filesMatching(commit.hash(), Mark.CLUE, Mark.EXTENSIONS)).isEmpty();
+    }
+
     /** The warnings on a commit's marks if no ordinary tests are compared. */
     static Optional<String> noteWithoutTests(WorkingCopy repository, Commit now)
             throws LaunchException, InterruptedException {

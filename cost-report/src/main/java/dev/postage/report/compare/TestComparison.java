@@ -1,5 +1,6 @@
 package dev.postage.report.compare;
 
+import dev.postage.report.compare.suites.LongTests;
 import dev.postage.report.code.changes.EditedMethod;
 import dev.postage.report.code.classpath.SourceFiles;
 import dev.postage.report.compare.builds.BuildResult;
@@ -57,15 +58,21 @@ record TestComparison(
         Path folder,
         Optional<InPlaceBuild> own) {
 
+    private static final String FOR_LONG_TEST = "as the change may affect a long test";
+
     /**
      * The two commits of a comparison.
      *
      * @param becomesBase whether a later comparison may have the working tree as its base
+     * @param totalsSuffice whether {@link LongTests} that no change reaches need no costs of methods
      */
-    record Branch(Commit base, Commit now, ChangedFiles changes, boolean becomesBase) {}
+    record Branch(Commit base, Commit now, ChangedFiles changes, boolean becomesBase, boolean totalsSuffice) {}
 
     /** @param methods what the changed methods cost in the tests */
     record Compared(MethodComparison methods, SavedSuites base) {}
+
+    /** @param counted its run; empty if its counts came from the cache */
+    private record Base(SavedSuites saved, Optional<CountedSuites> counted) {}
 
     /** A limit may be meant for any module, and a change that reaches no tests still gets a report. */
     CountedSuites countWorkingTree(Findings findings) throws LaunchException, IOException, InterruptedException {
@@ -96,7 +103,7 @@ record TestComparison(
             Optional<CountedSuites> inPlace = new InPlaceCount(
                             checkout.inPlace(branch.now, own.get()),
                             own.get()::finish,
-                            counter(branch.now, checkout),
+                            firstCounter(branch.now),
                             findings::explain)
                     .count(options.shard().isPresent());
             if (inPlace.isPresent()) {
@@ -138,18 +145,28 @@ record TestComparison(
             suites = count("to count in a copy, like the base");
             cached = cachedBase(suites);
         }
-        Optional<CountedSuites> counted = cached.isPresent()
-                ? Optional.empty()
-                : Optional.of(counter(branch.base, checkout)
-                        .countBase(
-                                firstRun("as the base is not cached"),
-                                options.shard().isPresent(),
-                                branch.changes));
-        SavedSuites before = cached.isPresent() ? cached.get() : save(branch.base, counted.orElseThrow());
-        boolean generated = addGeneratedFiles(before, suites, findings);
+        Base base = cached.isPresent()
+                ? new Base(cached.get(), Optional.empty())
+                : countBase(firstCounter(branch.base), firstRun("as the base is not cached"));
+        boolean generated = addGeneratedFiles(base.saved, suites, findings);
         String why = generated ? "to count generated code by line" : "to use the same JDK as the base";
         CountedSuites latest = generated || checkout.movedToNewerJdk() ? count(why) : suites;
-        return judge(new MovedTests(before, suites), counted, latest, marks, findings);
+
+        LongTests unmetered = LongTests.of(base.saved, latest, branch.totalsSuffice);
+        if (unmetered.recountsWorkingTree()
+                || (unmetered.recountsBase() && !checkout.isComparableWithCopy(branch.now))) {
+            latest = count(counter(branch.now, checkout), FOR_LONG_TEST);
+        }
+        if (unmetered.recountsBase()) {
+            base = countBase(counter(branch.base, checkout), FOR_LONG_TEST);
+        }
+        LongTests.of(base.saved, latest, true).note().ifPresent(findings::explain);
+        return judge(new MovedTests(base.saved, suites), base.counted, latest, marks, findings);
+    }
+
+    private Base countBase(SuiteCounter counter, String why) throws LaunchException, IOException, InterruptedException {
+        CountedSuites counted = counter.countBase(why, options.shard().isPresent(), branch.changes);
+        return new Base(save(branch.base, counted), Optional.of(counted));
     }
 
     /** The reason for a side's first run, which the second comparison for a support module repeats. */
@@ -242,8 +259,20 @@ record TestComparison(
     }
 
     private CountedSuites count(String why) throws LaunchException, IOException, InterruptedException {
+        return count(firstCounter(branch.now), why);
+    }
+
+    private CountedSuites count(SuiteCounter counter, String why) throws LaunchException, IOException, InterruptedException {
         checkout.leavePlace();
-        return counter(branch.now, checkout).count(why, options.shard().isPresent());
+        return counter.count(why, options.shard().isPresent());
+    }
+
+    /** A run that only fills the cache meters every test, because the next change may reach any of them. */
+    private SuiteCounter firstCounter(Commit commit) throws LaunchException {
+        SuiteCounter full = counter(commit, checkout);
+        return branch.totalsSuffice && !branch.changes.paths().isEmpty()
+                ? new SuiteCounter(checkout, commit, full.agent().with(LongTests.OPTION))
+                : full;
     }
 
     private SuiteCounter counter(Commit commit, Builds builds) throws LaunchException {

@@ -61,6 +61,7 @@ public final class MethodMeters {
     private static final String PATTERN = "java.util.regex.Pattern";
     private static final int COLUMN_BITS = 5;
     private static final int ROW_BITS = 24;
+    private static final int UNMETERED_ID = 0;
     private static final byte IGNORED = -1;
     private static final byte[] COLUMN_OF_METRIC = new byte[BuiltInMetric.COUNT];
 
@@ -73,7 +74,9 @@ public final class MethodMeters {
     }
 
     private final Map<Long, Integer> ids = new HashMap<>();
-    private final List<MethodName> names = new ArrayList<>();
+
+    /** By ID. */
+    private final List<MethodName> names = new ArrayList<>(List.of(InclusiveCost.UNMETERED));
 
     /** By ID, the calls in the rows that were too cheap to keep. */
     private long[] freeCalls = {};
@@ -133,6 +136,11 @@ public final class MethodMeters {
     /** The rows that have ended in a sheet's own meter. Its thread may be waiting in the others. */
     CodeUse read(PostageSheet sheet) {
         PostageMethodMeter meter = sheet.ownMeter;
+        if (meter != null && sheet.meter == null) {
+            CodeUse.Builder unmetered = new CodeUse.Builder();
+            unmetered.add(UNMETERED_ID, 1, 0, 0);
+            return unmetered.build();
+        }
         return meter == null || meter.rows == 1 ? CodeUse.NONE : read(meter, meter.cells);
     }
 

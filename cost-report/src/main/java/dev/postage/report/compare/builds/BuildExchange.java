@@ -126,7 +126,14 @@ record BuildExchange(Path folder) {
     void reset() throws IOException {
         FileTree.delete(folder.resolve("request"));
         Files.createDirectories(folder.resolve("request"));
+        FileTree.delete(runningTests());
+        Files.createDirectories(runningTests());
         Files.writeString(factsFile(), "");
+    }
+
+    /** The folder in which each test JVM's agent names its running test. */
+    Path runningTests() {
+        return folder.resolve("running");
     }
 
     void set(String name, Collection<?> values) throws IOException {

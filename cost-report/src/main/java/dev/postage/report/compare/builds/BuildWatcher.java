@@ -36,6 +36,7 @@ final class BuildWatcher implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Set<File> reportFolders = new HashSet<>();
     private final Map<File, Report> reports = new LinkedHashMap<>();
+    private final SlowTests slowTests;
     private int read;
     private int polls;
     private long position;
@@ -51,6 +52,7 @@ final class BuildWatcher implements AutoCloseable {
     BuildWatcher(BuildExchange exchange, Steps steps, String testingStep) {
         this.exchange = exchange;
         this.facts = exchange.factsFile();
+        this.slowTests = new SlowTests(exchange.runningTests());
         this.steps = steps;
         this.testingStep = testingStep;
     }
@@ -62,8 +64,10 @@ final class BuildWatcher implements AutoCloseable {
     }
 
     synchronized void poll() {
+        String place;
         try {
             readNewFacts();
+            place = slowTests.look().map(test -> "in " + test).orElse(running);
             if (++polls % (1 + reports.size() / LISTED_PER_POLL) == 0) {
                 reportFolders.forEach(this::findReports);
             }
@@ -80,7 +84,7 @@ final class BuildWatcher implements AutoCloseable {
         }
         if (testing && !closed) {
             steps.step(testingStep);
-            steps.detail(PlainText.counted(done, "test") + " done" + (running.isEmpty() ? "" : ", " + running));
+            steps.detail(PlainText.counted(done, "test") + " done" + (place.isEmpty() ? "" : ", " + place));
         } else if (!closed) {
             steps.detail(running);
         }

@@ -69,7 +69,9 @@ public record SuiteAgent(Path jar, Path classCache, List<String> options, boolea
 
     /** Adds its settings. The build puts the default options before its own, and replaces {@code {counts}} with a folder. */
     void writeTo(BuildExchange exchange) throws IOException {
-        String all = Stream.concat(Stream.of("out={counts}/{pid}.counts", "woven=" + classCache), options.stream())
+        Path progress = exchange.runningTests().resolve("{pid}");
+        Stream<String> files = Stream.of("out={counts}/{pid}.counts", "woven=" + classCache, "progress=" + progress);
+        String all = Stream.concat(files, options.stream())
                 .map(option -> option.replace(",", ",,"))
                 .collect(Collectors.joining(","));
         exchange.set("agent", List.of("-javaagent:" + jar + "=" + all));

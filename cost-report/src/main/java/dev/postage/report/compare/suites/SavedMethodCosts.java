@@ -147,6 +147,16 @@ public record SavedMethodCosts(
         return costsIn(background.getOrDefault(module, "1"), 1, keys, SavedMethodCosts::judgedPart);
     }
 
+    /** The names of a module's {@linkplain TestCost#isUnmetered unmetered} rows. */
+    Set<String> unmetered(String module) {
+        MethodName name = InclusiveCost.UNMETERED;
+        int index = methods.indexOf(new MethodKey(name.className(), name.name(), name.descriptor()));
+        return rows.getOrDefault(module, Map.of()).entrySet().stream()
+                .filter(row -> index >= 0 && row.getValue().contains(" " + index + ","))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
     /** Today's keys of the methods of each row and each background that has run one of these. */
     List<Set<MethodKey>> methodsByRow(Edits edits, Set<MethodKey> wanted) {
         Map<MethodKey, MethodKey> keys = edits.currentKeys(Set.copyOf(methods));

@@ -67,7 +67,7 @@ final class GrowthElsewhere {
     private static boolean ranUnknownCode(GrownRow grown) {
         return grown.changes()
                 .reach()
-                .ranUnknownCode(grown.row(), grown.changes().baseline().code());
+                .ranUnknownCode(grown.row().cost(), grown.changes().baseline().code());
     }
 
     private static boolean isStriking(OwnGrowth row) {

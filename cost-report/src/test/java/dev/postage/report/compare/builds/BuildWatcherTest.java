@@ -74,6 +74,28 @@ class BuildWatcherTest {
         assertThat(details).containsExactly("in maven-compiler-plugin:compile", "0 tests done, in TillTest");
     }
 
+    @Test
+    void namesATestOnlyWhileItIsSlow() throws IOException {
+        try (BuildWatcher watcher = watcher()) {
+            append("facts", "shop\ttesting\t\nshop\trunning\tTillTest\n", watcher);
+            append("running/17", "shop.TillTest.adds\nstale\n", watcher);
+            append("running/18", "shop.CartTest.fills\n", watcher);
+            for (int i = 0; i < 3; i++) {
+                watcher.poll();
+            }
+            Files.writeString(folder.resolve("running/17"), "\nhop.TillTest.adds\n");
+            watcher.poll();
+            Files.writeString(folder.resolve("running/18"), "shop.CartTest.empties\n");
+            watcher.poll();
+        }
+
+        assertThat(details)
+                .map(text -> text.replace("0 tests done, in ", ""))
+                .containsExactly(
+                        "TillTest", "TillTest", "TillTest", "TillTest",
+                        "TillTest.adds", "TillTest.adds", "CartTest.fills", "TillTest");
+    }
+
     private BuildWatcher watcher() {
         return new BuildWatcher(
                 new BuildExchange(folder),

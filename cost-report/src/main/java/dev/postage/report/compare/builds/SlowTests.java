@@ -1,0 +1,47 @@
+package dev.postage.report.compare.builds;
+
+import dev.postage.report.document.text.ShortNames;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the test that a build is waiting for, in the files where the agents name their running tests. Not thread-safe. */
+final class SlowTests {
+    /** A test is slow if so many looks in a row have found it. */
+    private static final int LOOKS = 4;
+
+    private final File folder;
+    private Map<File, Sighting> latest = Map.of();
+
+    private record Sighting(String test, int looks) {}
+
+    SlowTests(Path folder) {
+        this.folder = folder.toFile();
+    }
+
+    /** Looks once more, and returns the slow test that has run longest. */
+    Optional<String> look() throws IOException {
+        Map<File, Sighting> found = new HashMap<>();
+        File[] files = folder.listFiles();
+        for (File file : files == null ? new File[0] : files) {
+            // a shorter name may have overwritten half of a character
+            String text = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8);
+            String test = text.lines().findFirst().orElse("");
+            Sighting before = latest.getOrDefault(file, new Sighting(test, 0));
+            if (!test.isEmpty()) {
+                found.put(file, new Sighting(test, before.test.equals(test) ? before.looks + 1 : 1));
+            }
+        }
+        latest = found;
+        return found.values().stream()
+                .filter(sighting -> sighting.looks >= LOOKS)
+                .max(Comparator.comparingInt(Sighting::looks))
+                .map(sighting -> ShortNames.withoutPackage(sighting.test));
+    }
+}

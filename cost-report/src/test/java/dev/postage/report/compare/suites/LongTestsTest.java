@@ -1,0 +1,70 @@
+package dev.postage.report.compare.suites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.postage.report.code.loops.DataMappings;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which commits are counted again for a test that the agent has stopped metering. {@link ScriptedTest} explains the runs. */
+final class LongTestsTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            no test is long              | m0+  | a=900k m0=800k                      | a=990k m0=890k                       | neither
+            the change is elsewhere      | m0+  | a=900k m1=800k unmetered            | a=900k m1=800k unmetered             | neither
+            only the base has a meter    | m0+  | a=600k mocks=300k m1=500k           | a=900k m1=500k unmetered             | neither
+            only the branch has one      | m0+  | a=900k m1=500k unmetered            | a=600k mocks=300k m1=500k            | neither
+            it got cheaper               | m0+  | a=900k m1=800k unmetered            | a=500k m1=400k unmetered             | neither
+            it varies a little           | m0+  | a=900k m1=800k unmetered            | a=909k m1=800k unmetered             | neither
+            it grew                      | m0+  | a=900k m1=800k unmetered            | a=910k m1=800k unmetered             | both
+            it allocates more            | m0+  | a=900k m1=800k objects=50 unmetered | a=900k m1=800k objects=51 unmetered  | both
+            its later runs grew          | m0+  | a=900k m1=800k runs=2 unmetered     | a=990k first:a=900k runs=2 unmetered | both
+            it has more runs             | m0+  | a=900k m1=800k unmetered            | a=900k m1=800k runs=2 unmetered      | both
+            it reaches the change late   | m0+  | a=900k m0=800k unmetered            | a=900k m0=800k unmetered             | both
+            the same with a metered base | m0+  | a=900k m0=800k                      | a=900k m0=800k unmetered             | working tree
+            it reaches the change early  | m0+  | a=900k m0=800k unmetered            | a=900k m0=800k                       | base
+            it ran an upgraded library   | jars | a=900k json-bind=80k unmetered      | a=900k json-bind=80k unmetered       | both
+            it is edited                 | m0+  | a=900k m1=800k unmetered            | a=900k m1=800k unmetered edited      | both
+            it is new                    | m0+  | b=100                               | b=100; a=900k m1=800k unmetered      | working tree
+            it is gone                   | m0+  | b=100; a=900k m1=800k unmetered     | b=100; a=1 removed                   | base
+            """)
+    void countsAgainWhereTheChangeMayAffectIt(String name, String change, String base, String now, String again)
+            throws Exception {
+        LongTests tests = longTests(builds(change, base, now), true);
+
+        assertThat(tests.recountsBase()).isEqualTo(again.equals("base") || again.equals("both"));
+        assertThat(tests.recountsWorkingTree()).isEqualTo(again.equals("working tree") || again.equals("both"));
+    }
+
+    @Test
+    void aCachedBaseIsCountedAgainIfTotalsAreNotEnough() throws Exception {
+        LongTests tests = longTests(builds("m0+", "a=900k m1=800k unmetered", "a=900k m1=800k"), false);
+
+        assertThat(tests.recountsBase()).isTrue();
+        assertThat(tests.note()).isEmpty();
+    }
+
+    @Test
+    void aNoteNamesTheTestsThatWereComparedByTheirTotals() throws Exception {
+        String run = "a=900k m1=800k unmetered; b=100 m0=50";
+
+        assertThat(longTests(builds("m0+", run, run), true).note())
+                .hasValueSatisfying(note -> assertThat(note).endsWith("own code: A.runs."));
+    }
+
+    private ScriptedBuilds builds(String change, String base, String now) throws Exception {
+        return new ScriptedBuilds(folder, Map.of("change", change, "base", base, "now", now));
+    }
+
+    private static LongTests longTests(ScriptedBuilds builds, boolean totalsSuffice) throws Exception {
+        SavedSuites before = SavedSuites.of(builds.counter(ScriptedBuilds.BASE).count(), DataMappings.NONE);
+        return LongTests.of(before, builds.counter(ScriptedBuilds.NOW).count(), totalsSuffice);
+    }
+}
