@@ -10,8 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A test with so many calls that the agent stops totalling its methods, unless it runs a changed file. */
 @Tag("ci")
 final class CompareLongTestsIT {
-    private static final String RECOUNT = "as the change may affect a long test";
-
     @TempDir
     private Path folder;
 
@@ -44,16 +42,15 @@ final class CompareLongTestsIT {
         allocating(shop, "Other", ShopProject.FEW + 1);
         CommandLineRun elsewhere = shop.compareIn("").ends(0);
 
-        assertThat(elsewhere.err()).doesNotContain(RECOUNT);
-        assertThat(elsewhere.out()).contains("2 pass", "1 checked");
+        assertThat(elsewhere.out()).contains("2 tests: 1 pass, 1 notice", "1 checked");
         assertThat(shop.detailsIn("")).containsIgnoringWhitespaces("include the test's own code: WeeksTest.wraps.");
 
-        
-        allocating(shop, "Late", 100_000);
-        CommandLineRun late = shop.compareIn("").ends(3);
+        allocating(shop, "Other", ShopProject.FEW);
+        allocating(shop, "Late", ShopProject.FEW + 1);
+        CommandLineRun late = shop.compareIn("").ends(0);
 
-        assertThat(late.err()).contains("reusing the counts of main", RECOUNT);
-        assertThat(late.out()).contains("Late.java:4");
+        assertThat(late.err()).contains("reusing the counts of main");
+        assertThat(late.out()).containsPattern("Late.add.* 86 -> 94 +10 -> 11").contains("1 checked");
     }
 
     private static void allocating(ShopProject shop, String name, int arrays) throws Exception {

@@ -59,6 +59,11 @@ public record BuildResult(
         public Outcome(Path module, String className, String name, Status status, String message) {
             this(module, className, name, status, message, false);
         }
+
+        /** The first line of its message, without the line break with which AssertJ and Mockito begin theirs. */
+        public Optional<String> reason() {
+            return message.replaceFirst(":\\s+", ": ").strip().lines().findFirst();
+        }
     }
 
     /**

@@ -154,7 +154,7 @@ public final class InPlaceBuild {
     private static String described(BuildResult.Outcome test) {
         String ending = test.status() == Status.RETRIED
                 ? " passed only when it was retried"
-                : " fails with " + test.message().lines().findFirst().orElse("no message");
+                : " fails with " + test.reason().orElse("no message");
         return test.className() + (test.name().isEmpty() ? "" : "." + test.name()) + ending;
     }
 

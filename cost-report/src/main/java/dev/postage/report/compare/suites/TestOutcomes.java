@@ -48,7 +48,7 @@ public record TestOutcomes(
             case RETRIED -> retried.add(test);
             case SKIPPED -> skipped.add(test);
             case FAILED ->
-                failures.put(test, outcome.message().lines().findFirst().orElse("no reason was given"));
+                failures.put(test, outcome.reason().orElse("no reason was given"));
         }
     }
 

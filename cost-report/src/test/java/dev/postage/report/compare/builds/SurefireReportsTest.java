@@ -47,6 +47,16 @@ final class SurefireReportsTest {
     }
 
     @Test
+    void theReasonOfAFailureSkipsTheLineBreakThatBeginsItsMessage() throws IOException {
+        write("""
+    <testsuite><testcase classname="TillTest" name="adds">
+      <failure type="AssertionError" message="&#10;expected: 3&#10; but was: 4"/>
+    </testcase></testsuite>""", StandardCharsets.UTF_8);
+
+        assertThat(take(true).get(0).reason()).contains("AssertionError: expected: 3");
+    }
+
+    @Test
     void readsOutputInAnotherEncoding() throws IOException {
         write(FAILURE.formatted("café"), StandardCharsets.ISO_8859_1);
 

@@ -46,7 +46,7 @@ public final class LimitSections {
                 .toSection("Other limits", Tone.STRONG, Prominence.REFERENCE);
     }
 
-    /** Each measure with its values and its strictest limit, and then the further limits on the same measures. */
+    /** Each measure with its values and its strictest limit, and below it the further limits on that measure. */
     public static Table broken(List<LimitCheck> ranked, Sides sides, String atSize) {
         Table table = Table.light().listing(Noun.Special.BROKEN_LIMIT);
         boolean steady =
@@ -57,10 +57,12 @@ public final class LimitSections {
                 .numbers(sides.before(), sides.now(), "change")
                 .text("limit", "set by");
         List<LimitCheck> strictest = Breaches.strictest(ranked);
-        strictest.forEach(check -> addLimit(addValues(table.row(), check), check));
-        ranked.stream()
-                .filter(check -> !strictest.contains(check))
-                .forEach(check -> addLimit(table.row().text("also broken", "", "", ""), check));
+        for (LimitCheck first : strictest) {
+            addLimit(addValues(table.row(), first), first);
+            ranked.stream()
+                    .filter(check -> !strictest.contains(check) && Breaches.isAlike(check, first))
+                    .forEach(check -> addLimit(table.row().text("also broken", "", "", ""), check));
+        }
         return table;
     }
 
