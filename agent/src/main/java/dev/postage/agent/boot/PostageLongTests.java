@@ -38,7 +38,7 @@ public final class PostageLongTests {
         PostageMethodMeter meter = state.methodMeter;
         PostageExecution running = state.currentInvocation;
         meter.callsLeft = calls;
-        if (running == null || !isTestWith(running, meter) || isChanged(classNumber) || ranChangedFile(meter)) {
+        if (running == null || !isTestWith(running, meter) || isChanged(classNumber) || isNeeded(meter)) {
             return false;
         }
         running.sheet.meter = null;
@@ -55,13 +55,17 @@ public final class PostageLongTests {
                 && running.sheet.ownMeter == meter;
     }
 
-    private static boolean ranChangedFile(PostageMethodMeter meter) {
+    /** Whether the test has run a changed file, or has {@linkplain PostageReads reads} whose paths are to be found. */
+    private static boolean isNeeded(PostageMethodMeter meter) {
         for (int row = 1; row < meter.rows; row++) {
-            if (isChanged((int) (meter.keys[row] >>> Integer.SIZE))) {
+            int start = row * PostageMethodRows.WIDTH;
+            if (isChanged((int) (meter.keys[row] >>> Integer.SIZE))
+                    || meter.cells[start + PostageMethodRows.STATEMENTS] > 0
+                    || meter.cells[start + PostageMethodRows.HTTP_CALLS] > 0) {
                 return true;
             }
         }
-        return false;
+        return PostageReads.mayMockLookUps;
     }
 
     /** Missing another thread's update only costs time, because the counts show what the test ran. */

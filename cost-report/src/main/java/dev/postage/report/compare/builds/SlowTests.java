@@ -1,5 +1,7 @@
 package dev.postage.report.compare.builds;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import dev.postage.report.document.text.ShortNames;
 import java.io.File;
 import java.io.IOException;
@@ -15,6 +17,8 @@ import java.util.Optional;
 final class SlowTests {
     /** A test is slow if so many looks in a row have found it. */
     private static final int LOOKS = 4;
+
+    private static final Pattern PROCESS_ID = Pattern.compile("\\d{1,18}");
 
     private final File folder;
     private Map<File, Sighting> latest = Map.of();
@@ -34,7 +38,7 @@ final class SlowTests {
             String text = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8);
             String test = text.lines().findFirst().orElse("");
             Sighting before = latest.getOrDefault(file, new Sighting(test, 0));
-            if (!test.isEmpty()) {
+            if (!test.isEmpty() && isRunning(file)) {
                 found.put(file, new Sighting(test, before.test.equals(test) ? before.looks + 1 : 1));
             }
         }
@@ -43,5 +47,11 @@ final class SlowTests {
                 .filter(sighting -> sighting.looks >= LOOKS)
                 .max(Comparator.comparingInt(Sighting::looks))
                 .map(sighting -> ShortNames.withoutPackage(sighting.test));
+    }
+
+    /** A JVM that has crashed leaves its last test in the file, whose name begins with the process ID. */
+    private static boolean isRunning(File file) {
+        Matcher id = PROCESS_ID.matcher(file.getName());
+        return id.lookingAt() && ProcessHandle.of(Long.parseLong(id.group())).isPresent();
     }
 }

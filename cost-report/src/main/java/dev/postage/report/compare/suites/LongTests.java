@@ -1,5 +1,8 @@
 package dev.postage.report.compare.suites;
 
+import dev.postage.report.cost.suite.TestDetails;
+import dev.postage.report.code.classes.MethodCode;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.code.changes.CodeDiff;
 import dev.postage.report.cost.MetricId;
@@ -28,7 +31,7 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
     /** The agent's option for a first run. Metering so many calls takes about two seconds. */
     public static final String OPTION = "unmetered=250000000";
 
-    /** Far below any default limit, which applies to the main code's share of a total. */
+    /** Far below any default limit. */
     private static final double TOLERATED_GROWTH = 0.01;
 
     private static final int MAX_NAMED = 3;
@@ -70,19 +73,38 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
                 SuiteCost.methodCosts(suite.tests()),
                 /* anySetUp= */ true);
         TestCost whole = test.withScaffolding();
-        return reach.of(test).isEmpty()
-                && !reach.ranUnknownCode(test, saved.code())
-                && costsNoMore(whole, saved, Phase.COLD)
-                && (whole.later().isEmpty() || costsNoMore(whole, saved, Phase.STEADY));
+        if (!reach.of(test).isEmpty()
+                || reach.ranUnknownCode(test, saved.code())
+                || saved.testData().hasOtherData(test, suite)
+                || reads(whole)) {
+            return false;
+        }
+        // a change can act without running in the test, through a resource or through what set-up has left behind
+        List<String> measured = suite.metrics().stream().map(MetricId::label).toList();
+        Counts growth = Counts.ZERO;
+        for (Phase phase : whole.later().isEmpty() ? List.of(Phase.COLD) : List.of(Phase.COLD, Phase.STEADY)) {
+            Optional<SavedSuite.Entry> before = saved.find(whole, phase);
+            if (before.isEmpty()) {
+                return false;
+            }
+            growth = growth.plus(whole.own(phase).retaining(measured).minus(before.get().own()).positivePart());
+        }
+        Counts tolerated = ofMainCode(test, reach).map(total -> (long) (total * TOLERATED_GROWTH));
+        return !growth.minus(tolerated).any(excess -> excess > 0);
     }
 
-    /** A change can act without running in the test, through a resource or through what another test has left behind. */
-    private static boolean costsNoMore(TestCost whole, SavedSuite saved, Phase phase) {
-        Optional<Counts> before = saved.find(whole, phase).map(SavedSuite.Entry::own);
-        return before.isPresent()
-                && MetricId.standard().stream()
-                        .allMatch(metric ->
-                                metric.of(whole.own(phase)) <= metric.of(before.get()) * (1 + TOLERATED_GROWTH));
+    /** Only a meter finds the call paths of reads, which show the new loops over them in any code. */
+    private static boolean reads(TestCost whole) {
+        Counts total = whole.allRuns().total();
+        return total.extra(MetricType.SQL_STATEMENTS.key()) > 0 || total.extra(MetricType.HTTP_CALLS.key()) > 0;
+    }
+
+    /** The least that a test can cost without its scaffolding, which may be nearly all of its total. */
+    private static Counts ofMainCode(TestCost test, ChangeReach reach) {
+        return test.details().orElseThrow().uses().stream()
+                .filter(use -> !use.code().name().equals(MethodCode.LIBRARY) && !reach.isTestCode(use.code()))
+                .map(TestDetails.Use::cost)
+                .reduce(Counts.ZERO, Counts::plus);
     }
 
     /** Explains why the figures of these tests differ from those of other commands; empty if there are none. */
@@ -91,7 +113,7 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
             return Optional.empty();
         }
         List<String> names = unaffected.stream().map(ShortNames::withoutPackage).toList();
-        return Optional.of("Some long tests ran no changed code, so they were compared by their totals, which include"
+        return Optional.of("Some long tests ran no changed code, so their first runs only counted totals, which include"
                 + " the test's own code: " + PlainText.abridged(names, "; ", MAX_NAMED, "test") + ".");
     }
 }

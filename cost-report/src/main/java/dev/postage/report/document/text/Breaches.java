@@ -36,17 +36,9 @@ public final class Breaches {
     /** For each measure, the first of these ranked limits on its amount and the first on its class. */
     public static List<LimitCheck> strictest(List<LimitCheck> ranked) {
         Map<Map.Entry<Measure, Boolean>, LimitCheck> first = new LinkedHashMap<>();
-        ranked.forEach(check -> first.putIfAbsent(subjectOf(check), check));
+        ranked.forEach(check -> first.putIfAbsent(
+                Map.entry(check.limit().measure(), check.classes().isPresent()), check));
         return List.copyOf(first.values());
-    }
-
-    /** Whether both limit the same measure, and both or neither its complexity class. */
-    public static boolean isAlike(LimitCheck one, LimitCheck other) {
-        return subjectOf(one).equals(subjectOf(other));
-    }
-
-    private static Map.Entry<Measure, Boolean> subjectOf(LimitCheck check) {
-        return Map.entry(check.limit().measure(), check.classes().isPresent());
     }
 
     /**

@@ -76,16 +76,21 @@ class BuildWatcherTest {
 
     @Test
     void namesATestOnlyWhileItIsSlow() throws IOException {
+        String first = "running/" + ProcessHandle.current().pid();
+        String second = first + "-2";
+        Files.createDirectories(folder.resolve("running"));
+        Files.writeString(folder.resolve("running/999999999"), "shop.CrashTest.halts\n");
+
         try (BuildWatcher watcher = watcher()) {
             append("facts", "shop\ttesting\t\nshop\trunning\tTillTest\n", watcher);
-            append("running/17", "shop.TillTest.adds\nstale\n", watcher);
-            append("running/18", "shop.CartTest.fills\n", watcher);
+            append(first, "shop.TillTest.adds\nstale\n", watcher);
+            append(second, "shop.CartTest.fills\n", watcher);
             for (int i = 0; i < 3; i++) {
                 watcher.poll();
             }
-            Files.writeString(folder.resolve("running/17"), "\nhop.TillTest.adds\n");
+            Files.writeString(folder.resolve(first), "\nhop.TillTest.adds\n");
             watcher.poll();
-            Files.writeString(folder.resolve("running/18"), "shop.CartTest.empties\n");
+            Files.writeString(folder.resolve(second), "shop.CartTest.empties\n");
             watcher.poll();
         }
 

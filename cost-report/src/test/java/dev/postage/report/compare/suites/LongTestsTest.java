@@ -22,11 +22,16 @@ final class LongTestsTest {
             only the base has a meter    | m0+  | a=600k mocks=300k m1=500k           | a=900k m1=500k unmetered             | neither
             only the branch has one      | m0+  | a=900k m1=500k unmetered            | a=600k mocks=300k m1=500k            | neither
             it got cheaper               | m0+  | a=900k m1=800k unmetered            | a=500k m1=400k unmetered             | neither
-            it varies a little           | m0+  | a=900k m1=800k unmetered            | a=909k m1=800k unmetered             | neither
-            it grew                      | m0+  | a=900k m1=800k unmetered            | a=910k m1=800k unmetered             | both
+            it varies a little           | m0+  | a=900k m1=800k own=500k unmetered   | a=905k m1=800k own=500k unmetered    | neither
+            it grew                      | m0+  | a=900k m1=800k own=500k unmetered   | a=906k m1=800k own=500k unmetered    | both
+            scaffolding hides its growth | m0+  | a=900k m1=900 own=900 unmetered     | a=901k m1=1900 own=1900 unmetered    | both
             it allocates more            | m0+  | a=900k m1=800k objects=50 unmetered | a=900k m1=800k objects=51 unmetered  | both
+            it writes more files         | m0+  | a=900k file.writes=1 unmetered      | a=900k file.writes=2 unmetered       | both
+            it runs a statement late     | m0+  | a=900k sql.statements=1 unmetered   | a=900k sql.statements=1 unmetered    | both
+            it sends a request late      | m0+  | a=900k http.calls=1                 | a=900k http.calls=1 unmetered        | working tree
             its later runs grew          | m0+  | a=900k m1=800k runs=2 unmetered     | a=990k first:a=900k runs=2 unmetered | both
             it has more runs             | m0+  | a=900k m1=800k unmetered            | a=900k m1=800k runs=2 unmetered      | both
+            it has fewer runs            | m0+  | a=900k m1=800k runs=3 unmetered     | a=900k m1=800k runs=2 unmetered      | both
             it reaches the change late   | m0+  | a=900k m0=800k unmetered            | a=900k m0=800k unmetered             | both
             the same with a metered base | m0+  | a=900k m0=800k                      | a=900k m0=800k unmetered             | working tree
             it reaches the change early  | m0+  | a=900k m0=800k unmetered            | a=900k m0=800k                       | base

@@ -46,7 +46,7 @@ public final class LimitSections {
                 .toSection("Other limits", Tone.STRONG, Prominence.REFERENCE);
     }
 
-    /** Each measure with its values and its strictest limit, and below it the further limits on that measure. */
+    /** Each measure with its values and its strictest limit, and then the further limits on the same measures. */
     public static Table broken(List<LimitCheck> ranked, Sides sides, String atSize) {
         Table table = Table.light().listing(Noun.Special.BROKEN_LIMIT);
         boolean steady =
@@ -57,12 +57,10 @@ public final class LimitSections {
                 .numbers(sides.before(), sides.now(), "change")
                 .text("limit", "set by");
         List<LimitCheck> strictest = Breaches.strictest(ranked);
-        for (LimitCheck first : strictest) {
-            addLimit(addValues(table.row(), first), first);
-            ranked.stream()
-                    .filter(check -> !strictest.contains(check) && Breaches.isAlike(check, first))
-                    .forEach(check -> addLimit(table.row().text("also broken", "", "", ""), check));
-        }
+        strictest.forEach(check -> addLimit(addValues(table.row(), check), check));
+        ranked.stream()
+                .filter(check -> !strictest.contains(check))
+                .forEach(check -> addLimit(table.row().text(nameOf(check.limit().measure()) + " too", "", "", ""), check));
         return table;
     }
 
@@ -99,10 +97,14 @@ public final class LimitSections {
     }
 
     public static Table.Row addValues(Table.Row row, Measure measure, Outcome outcome, FormattedLimitCheck numbers) {
-        return row.text(measure.id().type().isTime() ? MetricWords.name(measure.id()) : measure.displayName())
+        return row.text(nameOf(measure))
                 .numbers(numbers.before())
                 .add(Cell.number(numbers.now()).in(outcome == Outcome.BROKEN ? Tone.BAD : Tone.PLAIN))
                 .numbers(numbers.change());
+    }
+
+    private static String nameOf(Measure measure) {
+        return measure.id().type().isTime() ? MetricWords.name(measure.id()) : measure.displayName();
     }
 
     private static void addLimit(Table.Row row, LimitCheck check) {
