@@ -1,7 +1,5 @@
 package dev.postage.agent;
 
-import dev.postage.agent.collect.RunningTests;
-import dev.postage.agent.boot.PostageLongTests;
 import dev.postage.agent.boot.PostageAddresses;
 import dev.postage.agent.boot.PostageClock;
 import dev.postage.agent.boot.PostageCounters;
@@ -12,6 +10,7 @@ import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
+import dev.postage.agent.boot.PostageLongTests;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePathTracker;
 import dev.postage.agent.boot.PostageReads;
@@ -31,6 +30,7 @@ import dev.postage.agent.collect.InvocationCosts;
 import dev.postage.agent.collect.LiveSnapshots;
 import dev.postage.agent.collect.ReadPaths;
 import dev.postage.agent.collect.RequestCosts;
+import dev.postage.agent.collect.RunningTests;
 import dev.postage.agent.collect.classes.ClassOrigins;
 import dev.postage.agent.collect.classes.CoverageLog;
 import dev.postage.agent.collect.process.AllocatedBytes;

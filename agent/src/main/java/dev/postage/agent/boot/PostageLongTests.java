@@ -55,17 +55,18 @@ public final class PostageLongTests {
                 && running.sheet.ownMeter == meter;
     }
 
-    /** Whether the test has run a changed file, or has {@linkplain PostageReads reads} whose paths are to be found. */
+    /** Whether the test has run a changed file, or has made calls that may be {@linkplain PostageReads reads}. */
     private static boolean isNeeded(PostageMethodMeter meter) {
         for (int row = 1; row < meter.rows; row++) {
             int start = row * PostageMethodRows.WIDTH;
             if (isChanged((int) (meter.keys[row] >>> Integer.SIZE))
                     || meter.cells[start + PostageMethodRows.STATEMENTS] > 0
-                    || meter.cells[start + PostageMethodRows.HTTP_CALLS] > 0) {
+                    || meter.cells[start + PostageMethodRows.HTTP_CALLS] > 0
+                    || meter.cells[start + PostageMethodRows.MOCK_CALLS] > 0) {
                 return true;
             }
         }
-        return PostageReads.mayMockLookUps;
+        return false;
     }
 
     /** Missing another thread's update only costs time, because the counts show what the test ran. */

@@ -58,7 +58,7 @@ public abstract class PostageMethodRows {
     /** The instructions of single log lines, and of the method handles behind a record's methods. */
     public static final int INCIDENTAL = 29;
 
-    static final int MOCK_CALLS = 30;
+    public static final int MOCK_CALLS = 30;
 
     /** How often the main code has waited or polled for input. */
     static final int TURNS = 31;

@@ -50,10 +50,12 @@ public final class PostageScaffolding {
 
     /** A mocking library answers a call. */
     public static void mockAnswers() {
-        PostageMethodMeter meter = PostageThreads.current().methodMeter;
-        if (meter != null) {
-            meter.addRare(PostageMethodMeter.MOCK_CALLS, 1);
+        PostageThread state = PostageThreads.current();
+        if (state.methodMeter != null) {
+            state.methodMeter.addRare(PostageMethodMeter.MOCK_CALLS, 1);
             PostageReads.happens(PostageReads.MOCK);
+        } else if (state.sheet != null) {
+            state.sheet.unmeteredMockCalls++;
         }
     }
 

@@ -65,7 +65,7 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
 
     /**
      * Stands for all methods in the runs of a test that went on without totalling them. Its entries are those runs, whose
-     * scaffolding is only known in part.
+     * scaffolding is only known in part. Its only event is {@link #MOCK_CALLS}.
      */
     public static final MethodName UNMETERED = new MethodName("", "<unmetered>", "");
 

@@ -211,8 +211,8 @@ final class OptionParser {
                 !methodsGiven && separately && !pinned && runsTests() ? Optional.of(Set.of()) : methods,
                 byLine,
                 List.copyOf(scaffolding),
- unmetered,
- progress);
+                unmetered,
+                progress);
     }
 
     private void setMethods(String key, String value) {

@@ -1,12 +1,11 @@
 package dev.postage.agent.it;
 
-import org.junit.jupiter.api.Test;
-import dev.postage.agent.counts.PointCounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.postage.agent.counts.CodeCounts;
 import dev.postage.agent.counts.CountsReader;
 import dev.postage.agent.counts.InclusiveCost;
+import dev.postage.agent.counts.PointCounts;
 import dev.postage.agent.counts.RawCounts;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.TreeMap;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

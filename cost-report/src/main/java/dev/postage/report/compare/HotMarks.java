@@ -76,7 +76,8 @@ final class HotMarks {
 
     /** Whether a commit marks any method as hot. */
     static boolean areIn(WorkingCopy repository, Commit commit) throws LaunchException, InterruptedException {
-        return !HotMark.in(repository.filesMatching(commit.hash(), Mark.CLUE, Mark.EXTENSIONS)).isEmpty();
+        return !HotMark.in(repository.filesMatching(commit.hash(), Mark.CLUE, Mark.EXTENSIONS))
+                .isEmpty();
     }
 
     /** The warnings on a commit's marks if no ordinary tests are compared. */

@@ -1,6 +1,5 @@
 package dev.postage.report.compare;
 
-import dev.postage.report.compare.suites.LongTests;
 import dev.postage.report.code.changes.EditedMethod;
 import dev.postage.report.code.classpath.SourceFiles;
 import dev.postage.report.compare.builds.BuildResult;
@@ -21,6 +20,7 @@ import dev.postage.report.compare.suites.ChangedFiles;
 import dev.postage.report.compare.suites.CountedSuites;
 import dev.postage.report.compare.suites.HotPaths;
 import dev.postage.report.compare.suites.InPlaceCount;
+import dev.postage.report.compare.suites.LongTests;
 import dev.postage.report.compare.suites.MovedTests;
 import dev.postage.report.compare.suites.RunawayWatch;
 import dev.postage.report.compare.suites.SavedSuites;
@@ -262,7 +262,8 @@ record TestComparison(
         return count(firstCounter(branch.now), why);
     }
 
-    private CountedSuites count(SuiteCounter counter, String why) throws LaunchException, IOException, InterruptedException {
+    private CountedSuites count(SuiteCounter counter, String why)
+            throws LaunchException, IOException, InterruptedException {
         checkout.leavePlace();
         return counter.count(why, options.shard().isPresent());
     }

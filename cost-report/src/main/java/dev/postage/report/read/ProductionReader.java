@@ -44,7 +44,10 @@ record ProductionReader(
         for (int point = 0; point < rows.size(); point++) {
             TestCost row = rows.get(point);
             ProductionCounts.Scaffolding work = production.points().get(point);
-            all.add(row.lacksHandedOver() || row.isUnmetered() ? row : without(row, counts.points().get(point), work));
+            all.add(
+                    row.lacksHandedOver() || row.isUnmetered()
+                            ? row
+                            : without(row, counts.points().get(point), work));
         }
         Function<TestCost, String> topClass = row -> row.method().className().split("\\$", 2)[0];
         Map<String, List<TestCost>> byClass = rows.stream().collect(Collectors.groupingBy(topClass));

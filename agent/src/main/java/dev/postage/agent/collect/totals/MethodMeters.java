@@ -131,14 +131,18 @@ public final class MethodMeters {
         sheet.ownMeter.ofSlice = slice;
         sheet.meter = outer == null || (slice && outer.ofSlice) ? sheet.ownMeter : outer;
         sheet.outerFrames = sheet.meter.top;
+        sheet.unmeteredMockCalls = 0;
     }
 
     /** The rows that have ended in a sheet's own meter. Its thread may be waiting in the others. */
     CodeUse read(PostageSheet sheet) {
         PostageMethodMeter meter = sheet.ownMeter;
         if (meter != null && sheet.meter == null) {
+            long[] row = new long[PostageMethodMeter.WIDTH];
+            row[PostageMethodMeter.CALLS] = 1;
+            row[PostageMethodMeter.MOCK_CALLS] = sheet.unmeteredMockCalls;
             CodeUse.Builder unmetered = new CodeUse.Builder();
-            unmetered.add(UNMETERED_ID, 1, 0, 0);
+            add(unmetered, UNMETERED_ID << COLUMN_BITS, row);
             return unmetered.build();
         }
         return meter == null || meter.rows == 1 ? CodeUse.NONE : read(meter, meter.cells);

@@ -1,7 +1,5 @@
 package dev.postage.report.compare.builds;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import dev.postage.report.document.text.ShortNames;
 import java.io.File;
 import java.io.IOException;
@@ -12,6 +10,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Finds the test that a build is waiting for, in the files where the agents name their running tests. Not thread-safe. */
 final class SlowTests {

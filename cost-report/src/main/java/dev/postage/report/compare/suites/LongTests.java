@@ -1,14 +1,15 @@
 package dev.postage.report.compare.suites;
 
-import dev.postage.report.cost.suite.TestDetails;
-import dev.postage.report.code.classes.MethodCode;
-import dev.postage.report.cost.MetricType;
+import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.baseline.SavedSuite;
 import dev.postage.report.code.changes.CodeDiff;
+import dev.postage.report.code.classes.MethodCode;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.cost.MetricType;
 import dev.postage.report.cost.Phase;
 import dev.postage.report.cost.suite.SuiteCost;
 import dev.postage.report.cost.suite.TestCost;
+import dev.postage.report.cost.suite.TestDetails;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.document.text.ShortNames;
 import dev.postage.report.runs.Counts;
@@ -45,7 +46,8 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
         modules.addAll(now.suites().keySet());
         for (String module : modules) {
             Optional<SavedSuite> saved = Optional.ofNullable(before.baselines().get(module));
-            Set<String> atBase = new HashSet<>(saved.isPresent() ? before.methodCosts().unmetered(module) : Set.of());
+            Set<String> atBase =
+                    new HashSet<>(saved.isPresent() ? before.methodCosts().unmetered(module) : Set.of());
             SuiteCost suite = now.suites().get(module);
             for (TestCost test : suite == null ? List.<TestCost>of() : longAmong(suite, atBase)) {
                 if (totalsSuffice && saved.isPresent() && isUnaffected(test, saved.get(), suite)) {
@@ -87,16 +89,22 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
             if (before.isEmpty()) {
                 return false;
             }
-            growth = growth.plus(whole.own(phase).retaining(measured).minus(before.get().own()).positivePart());
+            growth = growth.plus(whole.own(phase)
+                    .retaining(measured)
+                    .minus(before.get().own())
+                    .positivePart());
         }
         Counts tolerated = ofMainCode(test, reach).map(total -> (long) (total * TOLERATED_GROWTH));
         return !growth.minus(tolerated).any(excess -> excess > 0);
     }
 
-    /** Only a meter finds the call paths of reads, which show the new loops over them in any code. */
+    /** Only a meter finds the call paths of reads, which show new loops over them in any code. A mock may answer one. */
     private static boolean reads(TestCost whole) {
         Counts total = whole.allRuns().total();
-        return total.extra(MetricType.SQL_STATEMENTS.key()) > 0 || total.extra(MetricType.HTTP_CALLS.key()) > 0;
+        return total.extra(MetricType.SQL_STATEMENTS.key()) > 0
+                || total.extra(MetricType.HTTP_CALLS.key()) > 0
+                || whole.inclusive().stream()
+                        .anyMatch(cost -> cost.events().getOrDefault(InclusiveCost.MOCK_CALLS, 0L) > 0);
     }
 
     /** The least that a test can cost without its scaffolding, which may be nearly all of its total. */

@@ -47,8 +47,7 @@ public record TestOutcomes(
             case PASSED -> passed.add(test);
             case RETRIED -> retried.add(test);
             case SKIPPED -> skipped.add(test);
-            case FAILED ->
-                failures.put(test, outcome.reason().orElse("no reason was given"));
+            case FAILED -> failures.put(test, outcome.reason().orElse("no reason was given"));
         }
     }
 

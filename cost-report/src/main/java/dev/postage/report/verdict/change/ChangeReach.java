@@ -191,6 +191,8 @@ public final class ChangeReach {
 
     /** Whether a test ran a class file or library that cannot be compared, because the baseline lacks it. */
     public boolean ranUnknownCode(TestCost test, SavedCode baseline) {
-        return test.details().orElseThrow().uses().stream().map(TestDetails.Use::code).anyMatch(method -> methods.containsKey(method) && !baseline.knows(method.className()));
+        return test.details().orElseThrow().uses().stream()
+                .map(TestDetails.Use::code)
+                .anyMatch(method -> methods.containsKey(method) && !baseline.knows(method.className()));
     }
 }

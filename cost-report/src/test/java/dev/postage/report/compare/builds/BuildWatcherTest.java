@@ -97,8 +97,14 @@ class BuildWatcherTest {
         assertThat(details)
                 .map(text -> text.replace("0 tests done, in ", ""))
                 .containsExactly(
-                        "TillTest", "TillTest", "TillTest", "TillTest",
-                        "TillTest.adds", "TillTest.adds", "CartTest.fills", "TillTest");
+                        "TillTest",
+                        "TillTest",
+                        "TillTest",
+                        "TillTest",
+                        "TillTest.adds",
+                        "TillTest.adds",
+                        "CartTest.fills",
+                        "TillTest");
     }
 
     private BuildWatcher watcher() {

@@ -29,6 +29,7 @@ final class LongTestsTest {
             it writes more files         | m0+  | a=900k file.writes=1 unmetered      | a=900k file.writes=2 unmetered       | both
             it runs a statement late     | m0+  | a=900k sql.statements=1 unmetered   | a=900k sql.statements=1 unmetered    | both
             it sends a request late      | m0+  | a=900k http.calls=1                 | a=900k http.calls=1 unmetered        | working tree
+            it calls a mock late         | m0+  | a=900k mock.calls=1 unmetered       | a=900k mock.calls=1 unmetered        | both
             its later runs grew          | m0+  | a=900k m1=800k runs=2 unmetered     | a=990k first:a=900k runs=2 unmetered | both
             it has more runs             | m0+  | a=900k m1=800k unmetered            | a=900k m1=800k runs=2 unmetered      | both
             it has fewer runs            | m0+  | a=900k m1=800k runs=3 unmetered     | a=900k m1=800k runs=2 unmetered      | both

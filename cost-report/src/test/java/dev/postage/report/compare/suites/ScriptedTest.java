@@ -242,7 +242,8 @@ record ScriptedTest(String name, Map<String, Long> words) {
         });
         if (is("unmetered")) {
             costs.clear();
-            costs.add(new InclusiveCost(InclusiveCost.UNMETERED, 1, 0, 0, Map.of()));
+            costs.add(new InclusiveCost(
+                    InclusiveCost.UNMETERED, 1, 0, 0, Map.of(InclusiveCost.MOCK_CALLS, number("mock.calls"))));
         }
         Optional<CodeCounts.HandedOver> started = part("started")
                 .findFirst()

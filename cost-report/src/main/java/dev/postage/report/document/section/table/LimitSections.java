@@ -60,7 +60,8 @@ public final class LimitSections {
         strictest.forEach(check -> addLimit(addValues(table.row(), check), check));
         ranked.stream()
                 .filter(check -> !strictest.contains(check))
-                .forEach(check -> addLimit(table.row().text(nameOf(check.limit().measure()) + " too", "", "", ""), check));
+                .forEach(check ->
+                        addLimit(table.row().text(nameOf(check.limit().measure()) + " too", "", "", ""), check));
         return table;
     }
 
