@@ -128,6 +128,7 @@ final class DoublingRuleTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
             twice the rows in a test,     tests,              10, true
+            a few more rows,              tests,              15, false
             the first rows,               tests,              0,  false
             whatever a consumer has read, background threads, 10, false
             """)
