@@ -37,7 +37,11 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
 
     private static final int MAX_NAMED = 3;
 
-    /** @param totalsSuffice false if this comparison needs the costs of unchanged methods too */
+    /**
+     * Looks at the first run of each commit.
+     *
+     * @param totalsSuffice false if this comparison needs the costs of unchanged methods too
+     */
     public static LongTests of(SavedSuites before, CountedSuites now, boolean totalsSuffice) {
         boolean base = false;
         boolean workingTree = false;
