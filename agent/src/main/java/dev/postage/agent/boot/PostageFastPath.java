@@ -187,7 +187,7 @@ public final class PostageFastPath {
         return state.thread == Thread.currentThread() ? state.methodMeter : null;
     }
 
-    /** Whether it is the current thread's, in one-time work or a long test. A thread without a sheet is given a meter. */
+    /** Whether it is the current thread's, in one-time work or a long test. Any other work is given a meter. */
     @ForceInline
     private static boolean needsNoMeter(PostageThread state) {
         return state.methodMeter == null && state.sheet != null && state.thread == Thread.currentThread();

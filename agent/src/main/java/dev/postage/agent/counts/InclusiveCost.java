@@ -64,8 +64,8 @@ public record InclusiveCost(MethodName method, long entries, long instructions, 
     public static final String SHARED_LOCKS = "locks.shared";
 
     /**
-     * Stands for all methods in the runs of a test that went on without totalling them. Its entries are those runs, whose
-     * scaffolding is only known in part. Its only event is {@link #MOCK_CALLS}.
+     * Stands for all methods in the runs of a test that went on without totalling them. Its entries are those runs,
+     * whose scaffolding is only known in part. Its only event is {@link #MOCK_CALLS}.
      */
     public static final MethodName UNMETERED = new MethodName("", "<unmetered>", "");
 

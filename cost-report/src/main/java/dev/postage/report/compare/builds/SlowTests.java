@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the test that a build is waiting for, in the files where the agents name their running tests. Not thread-safe. */
+/** Finds the test that a build is waiting for, in the files where the agents name their tests. Not thread-safe. */
 final class SlowTests {
     /** A test is slow if so many looks in a row have found it. */
     private static final int LOOKS = 4;

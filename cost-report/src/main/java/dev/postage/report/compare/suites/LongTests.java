@@ -102,7 +102,7 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
         return !growth.minus(tolerated).any(excess -> excess > 0);
     }
 
-    /** Only a meter finds the call paths of reads, which show new loops over them in any code. A mock may answer one. */
+    /** The check for N+1 loops needs the call paths of reads, which only a meter finds. A mock may answer a read. */
     private static boolean reads(TestCost whole) {
         Counts total = whole.allRuns().total();
         return total.extra(MetricType.SQL_STATEMENTS.key()) > 0

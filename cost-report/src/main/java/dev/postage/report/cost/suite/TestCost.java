@@ -100,8 +100,8 @@ public record TestCost(
     }
 
     /**
-     * Whether the agent has stopped totalling its methods, because it ran so long. Its totals and the code that it ran are
-     * complete, but include its scaffolding.
+     * Whether the agent has stopped totalling its methods, because it ran so long. Its totals and the code that it ran
+     * are complete, but include its scaffolding.
      */
     public boolean isUnmetered() {
         return inclusive().stream().anyMatch(cost -> cost.method().equals(InclusiveCost.UNMETERED));
