@@ -131,7 +131,7 @@ public final class SizeLines {
             terms.add(term(fields.word(), fields.line()));
         }
         Optional<Formula> formula = terms.isEmpty() ? Optional.empty() : Optional.of(new Formula(terms));
-        return new Curve(metric, points, formula, atLeast, atMost, List.of(), List.of());
+        return new Curve(metric, points, formula, atLeast, atMost, Curve.Contributors.NONE);
     }
 
     private static Curve.Point point(long size, String word, Line line) {
@@ -171,7 +171,6 @@ public final class SizeLines {
                 Optional.of(new Formula(List.of(new Formula.Term(Complexity.CONSTANT, value)))),
                 Complexity.CONSTANT,
                 Complexity.CONSTANT,
-                List.of(),
-                List.of());
+                Curve.Contributors.NONE);
     }
 }

@@ -1,19 +1,13 @@
 package dev.postage.report.bench;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+
 /** The JSON replies of the feeder and the consumer. The programs that write them document the fields. */
 final class Replies {
     private Replies() {}
 
-    /** A consumer's run; see {@code Sample} for the fields they share. */
-    record Run(
-            long messages,
-            long windowNs,
-            long cpuNs,
-            long busyNs,
-            long allocatedBytes,
-            long collectionNs,
-            long lateMessages,
-            long lateNs) {
+    /** A consumer's run, and its second half. */
+    record Run(@JsonUnwrapped ConsumerWork whole, long lateMessages, long lateNs) {
 
         /** Messages a second in the second half, when the code is warmer. */
         double latePerSecond() {

@@ -103,18 +103,9 @@ final class ThroughputBenchmark {
     }
 
     private static Sample sample(int round, Replies.Run run, Replies.Feed feed) {
-        return new Sample(
-                round,
-                run.messages(),
-                run.windowNs(),
-                run.cpuNs(),
-                run.busyNs(),
-                run.allocatedBytes(),
-                run.collectionNs(),
-                feed.messages(),
-                feed.activeNs(),
-                feed.lowestBacklog(),
-                feed.emptyNs());
+        Sample.Feeding feeding =
+                new Sample.Feeding(feed.messages(), feed.activeNs(), feed.lowestBacklog(), feed.emptyNs());
+        return new Sample(round, run.whole(), feeding);
     }
 
     private Testbed.Outcome run(Capabilities.Scenario scenario, String loop, long messages, long head, String what)

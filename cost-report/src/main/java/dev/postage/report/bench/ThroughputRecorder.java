@@ -39,7 +39,7 @@ final class ThroughputRecorder {
     /** Median rate of the slowest loop of a scenario, in messages a second. */
     public synchronized long slowestPerSecond(String scenario) {
         return loops(scenarios.get(scenario)).stream()
-                .mapToLong(LoopResult::medianPerSecond)
+                .mapToLong(loop -> loop.rates().medianPerSecond())
                 .min()
                 .orElseThrow();
     }

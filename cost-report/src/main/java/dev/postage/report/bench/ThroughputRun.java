@@ -84,14 +84,17 @@ public record ThroughputRun(BenchSettings settings, List<String> scenarios, Plai
 
     private Conditions conditions(Capabilities capabilities, Program consumer)
             throws IOException, InterruptedException {
+        Capabilities.Versions versions = capabilities.versions();
+        Conditions.Software software = new Conditions.Software(
+                versions.jdk(),
+                versions.product() + " " + versions.version(),
+                versions.client(),
+                ClassPathDigest.of(consumer.classPath()),
+                MachineInfo.commit(consumer.directory()));
         return new Conditions(
                 Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                 MachineInfo.facts(),
-                capabilities.jdk(),
-                capabilities.product() + " " + capabilities.version(),
-                capabilities.client(),
-                ClassPathDigest.of(consumer.classPath()),
-                MachineInfo.commit(consumer.directory()),
+                software,
                 capabilities.roundTripNs(),
                 settings.prefetch(),
                 settings.runSeconds());

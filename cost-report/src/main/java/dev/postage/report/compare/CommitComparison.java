@@ -281,7 +281,7 @@ final class CommitComparison {
     }
 
     private List<Jar> jars(Commit commit) {
-        return tests.libraries(commit).values().stream()
+        return tests.cached().libraries(commit).values().stream()
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

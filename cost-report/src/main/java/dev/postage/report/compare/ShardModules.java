@@ -111,19 +111,19 @@ public final class ShardModules {
         ShardResult.Gaps gaps = ShardResult.in(report).orElseThrow().gaps();
         return new EnumMap<>(Map.of(
                 State.INCOMPLETE,
-                gaps.uncheckedModules(),
+                gaps.unchecked().all(),
                 State.LOST,
-                gaps.lostModules(),
+                gaps.unchecked().lost(),
                 State.FAILING,
                 gaps.failingModules(),
                 State.COUNTED_AT_BASE,
-                gaps.countedAtBase(),
+                gaps.base().counted(),
                 State.FAILING_AT_BASE,
-                gaps.failingAtBase(),
+                gaps.base().failing(),
                 State.RAN_SUSPECT,
                 gaps.withSuspects(),
                 State.UNCOUNTABLE,
-                gaps.uncountableModules()));
+                gaps.unchecked().uncountable()));
     }
 
     private static boolean isOf(String module, TestSuite suite) {

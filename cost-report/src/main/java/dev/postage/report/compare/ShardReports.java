@@ -81,7 +81,7 @@ public final class ShardReports {
         String both = one.id() + " and " + other.id();
         ShardResult.Request first = one.request();
         ShardResult.Request second = other.request();
-        if (!first.hasFilesOf(second)) {
+        if (!first.commits().hasFilesOf(second.commits())) {
             throw new DocumentException(both + " compared different commits: " + range(first) + ", and " + range(second)
                     + ". Run every shard on the same commit, with the same base");
         }
@@ -99,7 +99,8 @@ public final class ShardReports {
     }
 
     private static String range(ShardResult.Request request) {
-        return (request.base() + ".." + request.commit()).replaceAll("(\\p{XDigit}{8})\\p{XDigit}+", "$1");
+        ShardResult.Commits commits = request.commits();
+        return (commits.base() + ".." + commits.commit()).replaceAll("(\\p{XDigit}{8})\\p{XDigit}+", "$1");
     }
 
     private static void requireAll(List<Shard> given) throws DocumentException {

@@ -72,10 +72,9 @@ public final class Shards {
                 selection(options.build().arguments()));
         String head = repository.commit("HEAD");
         String changes = repository.uncommittedChanges(now.hash());
+        String trees = Sha256.abbreviated(repository.tree(base.hash()) + repository.tree(head) + changes);
         return new ShardResult.Request(
-                base.hash(),
-                head + changes,
-                Optional.of(Sha256.abbreviated(repository.tree(base.hash()) + repository.tree(head) + changes)),
+                new ShardResult.Commits(base.hash(), head + changes, Optional.of(trees)),
                 Sha256.abbreviated(choices
                         + String.join(" ", new TreeSet<>(options.checks().hot()))),
                 options.checks().strict(),
@@ -112,20 +111,22 @@ public final class Shards {
             List<String> unmatchedLimits, Findings findings, Optional<CountedSuites> now, Optional<SavedSuites> base) {
         List<String> countedAtBase =
                 base.map(saved -> List.copyOf(saved.baselines().keySet())).orElse(List.of());
-        return new ShardResult.Gaps(
-                unmatchedLimits,
+        List<String> failingAtBase = base.stream()
+                .flatMap(saved -> saved.tests().unfinished().stream())
+                .map(ReportedTest::module)
+                .filter(module -> !countedAtBase.contains(module))
+                .distinct()
+                .toList();
+        ShardResult.UncheckedModules unchecked = new ShardResult.UncheckedModules(
                 List.copyOf(findings.uncheckedModules()),
                 now.map(counted -> List.copyOf(counted.troubles().keySet())).orElse(List.of()),
-                now.map(CountedSuites::failingModules).orElse(List.of()),
-                countedAtBase,
-                base.stream()
-                        .flatMap(saved -> saved.tests().unfinished().stream())
-                        .map(ReportedTest::module)
-                        .filter(module -> !countedAtBase.contains(module))
-                        .distinct()
-                        .toList(),
-                List.copyOf(findings.modulesWithSuspects()),
                 List.copyOf(findings.uncountableModules()));
+        return new ShardResult.Gaps(
+                unmatchedLimits,
+                unchecked,
+                now.map(CountedSuites::failingModules).orElse(List.of()),
+                new ShardResult.BaseModules(countedAtBase, failingAtBase),
+                List.copyOf(findings.modulesWithSuspects()));
     }
 
     /** What a shard leaves behind if it never gets to its report. It cannot be merged into a pass. */

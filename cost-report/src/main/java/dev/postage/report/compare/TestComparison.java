@@ -27,7 +27,6 @@ import dev.postage.report.compare.suites.SavedSuites;
 import dev.postage.report.compare.suites.SuiteComparison;
 import dev.postage.report.compare.suites.SuiteComparisonNotes;
 import dev.postage.report.compare.suites.SuiteCounter;
-import dev.postage.report.files.libraries.Jar;
 import dev.postage.report.launch.AgentJar;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.result.ChangedMethodChecks;
@@ -41,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -133,20 +131,20 @@ record TestComparison(
     Compared compare(CountedSuites counts, Findings findings)
             throws LaunchException, LimitException, IOException, InterruptedException {
         if (branch.becomesBase) {
-            save(branch.now, counts);
+            cached().save(branch.now, counts);
         }
         HotMarks marks = new HotMarks(
                 checkout.repository(), branch.now, counts, options.checks().hot());
-        Optional<SavedSuites> cached = cachedBase(counts);
+        Optional<SavedSuites> stored = cached().ofBase(counts);
         CountedSuites suites = counts;
-        if (cached.isEmpty() && !checkout.isComparableWithCopy(branch.now)) {
+        if (stored.isEmpty() && !checkout.isComparableWithCopy(branch.now)) {
             findings.explain("The tests were counted again in a copy, like those of " + branch.base.name()
                     + ", because the path of the working tree is much shorter than any temporary folder's.");
             suites = count("to count in a copy, like the base");
-            cached = cachedBase(suites);
+            stored = cached().ofBase(suites);
         }
-        Base base = cached.isPresent()
-                ? new Base(cached.get(), Optional.empty())
+        Base base = stored.isPresent()
+                ? new Base(stored.get(), Optional.empty())
                 : countBase(firstCounter(branch.base), firstRun("as the base is not cached"));
         boolean generated = addGeneratedFiles(base.saved, suites, findings);
         String why = generated ? "to count generated code by line" : "to use the same JDK as the base";
@@ -166,7 +164,7 @@ record TestComparison(
 
     private Base countBase(SuiteCounter counter, String why) throws LaunchException, IOException, InterruptedException {
         CountedSuites counted = counter.countBase(why, options.shard().isPresent(), branch.changes);
-        return new Base(save(branch.base, counted), Optional.of(counted));
+        return new Base(cached().save(branch.base, counted), Optional.of(counted));
     }
 
     /** The reason for a side's first run, which the second comparison for a support module repeats. */
@@ -203,7 +201,7 @@ record TestComparison(
                 .forEach(suite -> methods.addWatched(suite.calls().watched()));
         RunawayWatch watch = new RunawayWatch(checkout, before, suites);
         HotPaths hot = new HotPaths(
-                marks.withThoseOf(branch.base, before, methods.edits(), findings::warn), hasOtherLibraries());
+                marks.withThoseOf(branch.base, before, methods.edits(), findings::warn), cached().haveOtherLibraries());
         BranchChange change = new BranchChange(methods.edits(), hot, branch.changes, unchangedNames());
         SuiteComparison.Terms terms = new SuiteComparison.Terms(
                 options.checks().limits(),
@@ -240,24 +238,6 @@ record TestComparison(
         return new Compared(methods, moved.followed());
     }
 
-    /** If the libraries have changed, only a build of the base can tell what its snapshots and version ranges resolve to today. */
-    private Optional<SavedSuites> cachedBase(CountedSuites suites)
-            throws LaunchException, IOException, InterruptedException {
-        Optional<SavedSuites> found = cache.find(branch.base, checkout.description(), libraries(branch.now), suites);
-        if (found.isPresent() || !cache.mayHave(branch.base, checkout.description(), libraries(branch.now), suites)) {
-            return found;
-        }
-        checkout.build(branch.base);
-        return cache.find(branch.base, checkout.description(), libraries(branch.base), suites);
-    }
-
-    private SavedSuites save(Commit commit, CountedSuites counted)
-            throws LaunchException, IOException, InterruptedException {
-        SavedSuites saved = SavedSuites.of(counted, checkout.mappings(commit));
-        cache.add(commit, checkout.description(), libraries(commit), counted, saved);
-        return saved;
-    }
-
     private CountedSuites count(String why) throws LaunchException, IOException, InterruptedException {
         return count(firstCounter(branch.now), why);
     }
@@ -283,14 +263,6 @@ record TestComparison(
                 new SuiteAgent(AgentJar.loadable(), cache.classFolder(folder), List.of("methods=" + changedFiles())));
     }
 
-    private boolean hasOtherLibraries() {
-        return !filesOf(libraries(branch.base)).equals(filesOf(libraries(branch.now)));
-    }
-
-    private static Set<Path> filesOf(Map<String, List<Jar>> libraries) {
-        return libraries.values().stream().flatMap(List::stream).map(Jar::file).collect(Collectors.toSet());
-    }
-
     private Set<String> unchangedNames() throws LaunchException, InterruptedException {
         return branch.changes.otherNamesIn(checkout.repository().files(branch.now.hash()));
     }
@@ -299,10 +271,7 @@ record TestComparison(
         return folder.resolve("changed-files");
     }
 
-    /** A base has the libraries of the working tree if it was not built, or if only tests and documents differ. */
-    Map<String, List<Jar>> libraries(Commit commit) {
-        return checkout.libraries(branch.changes.areTestsOrDocuments() ? branch.now : commit)
-                .or(() -> checkout.libraries(branch.now))
-                .orElseThrow();
+    CachedCounts cached() {
+        return new CachedCounts(checkout, branch, cache);
     }
 }

@@ -62,8 +62,8 @@ record UncheckedSupport(
 
     /** Gradle reports no libraries for a module without tests, so those of the other modules stand in for them. */
     private boolean hasOtherLibraries(String module) {
-        Map<String, List<Jar>> before = tests.libraries(tests.branch().base());
-        Map<String, List<Jar>> after = tests.libraries(tests.branch().now());
+        Map<String, List<Jar>> before = tests.cached().libraries(tests.branch().base());
+        Map<String, List<Jar>> after = tests.cached().libraries(tests.branch().now());
         return after.keySet().stream()
                 .filter(name -> name.equals(module) || after.get(module).isEmpty())
                 .anyMatch(name -> !after.get(name).equals(before.getOrDefault(name, after.get(name))));

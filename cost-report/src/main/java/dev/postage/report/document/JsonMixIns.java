@@ -23,6 +23,8 @@ import dev.postage.report.cost.MethodChange;
 import dev.postage.report.cost.MethodSpread;
 import dev.postage.report.cost.MetricId;
 import dev.postage.report.cost.size.Complexity;
+import dev.postage.report.cost.size.Curve;
+import dev.postage.report.cost.size.Formula;
 import dev.postage.report.cost.suite.RowKind;
 import dev.postage.report.cost.suite.RunCosts;
 import dev.postage.report.result.AtLeast;
@@ -51,6 +53,7 @@ import dev.postage.report.verdict.ReplacedLimit;
 import dev.postage.report.verdict.Unchecked;
 import dev.postage.report.verdict.Verdict.Obstacle;
 import dev.postage.report.verdict.Waiver;
+import dev.postage.report.verdict.accept.Acceptance;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +91,8 @@ final class JsonMixIns {
             Map.entry(Limit.class, LimitShape.class),
             Map.entry(Bound.AtMost.class, AtMostShape.class),
             Map.entry(LimitCheck.class, CheckShape.class),
+            Map.entry(Acceptance.class, AcceptanceShape.class),
+            Map.entry(Curve.class, CurveShape.class),
             Map.entry(Obstacle.OtherThreads.class, OthersShape.class),
             Map.entry(ReplacedLimit.class, ReplacedShape.class),
             Map.entry(Origin.class, OriginShape.class),
@@ -198,16 +203,13 @@ final class JsonMixIns {
             @JsonProperty("method") String name,
             String descriptor) {}
 
-    private record SourceLineShape(
-            String className,
-            String method,
-            String file,
-            int line,
-            String description,
-            Counts counts,
-            Optional<LineCost> mostlyAt,
-            @OmittedIfEmpty List<String> callers,
-            @OmittedIfEmpty List<String> callees) {}
+    private interface SourceLineShape {
+        @OmittedIfEmpty
+        List<String> callers();
+
+        @OmittedIfEmpty
+        List<String> callees();
+    }
 
     private record GrowthShape(
             @UnwrappedMethod MethodKey method,
@@ -280,6 +282,22 @@ final class JsonMixIns {
             LimitCheck.Outcome outcome,
             Optional<Waiver.Granted> waiver,
             Optional<LimitCheck.Classes> classes) {}
+
+    private record AcceptanceShape(
+            String cause,
+            boolean accepted,
+            String suggested,
+            Optional<Acceptance.Given> given,
+            @JsonUnwrapped Acceptance.Growth worst,
+            Optional<String> partOf) {}
+
+    private record CurveShape(
+            String metric,
+            List<Curve.Point> points,
+            Optional<Formula> formula,
+            Complexity atLeast,
+            Complexity atMost,
+            @JsonUnwrapped Curve.Contributors contributors) {}
 
     private record ReplacedShape(@JsonProperty("limit") Limit replaced, Limit by, boolean loosened) {}
 

@@ -1,5 +1,6 @@
 package dev.postage.report.result;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.postage.report.cost.Disturbance;
 import dev.postage.report.cost.Expectation;
 import dev.postage.report.cost.Linearity;
@@ -52,9 +53,6 @@ public record Certainty(
      * @param coldStarts whether all cold starts have the same totals; with more than one measurement
      * @param run how many deliveries the single runs that differ have
      * @param controlled the sizes, in deliveries, of the runs that were repeated with identical counts
-     * @param repeated whether all repeated runs were identical; only with {@code --prove}
-     * @param runs deliveries of the runs of a proof
-     * @param linearity whether later messages cost as much as earlier ones; only with {@code --prove}
      * @param middle how many messages in the middle of each run were compared; empty for other kinds of comparison
      * @param windows the costs of two windows of the run, if the JVMs agree but the windows do not
      */
@@ -65,11 +63,19 @@ public record Certainty(
             Optional<Sameness> coldStarts,
             OptionalLong run,
             @OmittedIfEmpty List<Long> controlled,
-            Optional<Sameness> repeated,
-            @OmittedIfEmpty List<Long> runs,
-            Optional<Linearity> linearity,
+            @JsonUnwrapped Proving proving,
             OptionalLong middle,
             Optional<Windows> windows) {}
+
+    /**
+     * What {@code --prove} has found. All of it is empty without that option.
+     *
+     * @param repeated whether all repeated runs were identical
+     * @param runs the deliveries of those runs
+     * @param linearity whether later messages cost as much as earlier ones
+     */
+    public record Proving(
+            Optional<Sameness> repeated, @OmittedIfEmpty List<Long> runs, Optional<Linearity> linearity) {}
 
     /** The result of a comparison. */
     @EnumNaming(KebabCaseStrategy.class)

@@ -2,7 +2,9 @@ package dev.postage.report.result;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.agent.counts.InclusiveCost;
 import dev.postage.report.code.changes.CodeChange;
@@ -30,9 +32,7 @@ import java.util.stream.Stream;
  *
  * @param code its line is the changed one that costs most
  * @param costs in the tests and in each scenario that ran it, starting with the one that matters most
- * @param doubled the metric in which the first of those has doubled, or that of a new lock, which earns a notice
- * @param fails whether that fails the comparison
- * @param acceptance the decision on that failure
+ * @param doubling whether the first of those has doubled, and what follows from that
  * @param lines its lines that have code
  * @param advice the waste on its changed lines
  * @param source the digest of its source file
@@ -40,13 +40,21 @@ import java.util.stream.Stream;
 public record ChangedMethod(
         ChangedCode code,
         List<Compared> costs,
-        Optional<MetricId> doubled,
-        boolean fails,
-        Optional<Acceptance> acceptance,
+        @JsonUnwrapped Doubling doubling,
         List<Line> lines,
         List<Remedy> advice,
         Optional<String> source)
         implements Finding {
+
+    /**
+     * The decision of the {@link DoublingRule}.
+     *
+     * @param metric the one that has doubled, or that of a new lock, which earns a notice; empty if there is none
+     * @param fails whether that fails the comparison
+     * @param acceptance the decision on that failure
+     */
+    public record Doubling(
+            @JsonProperty("doubled") Optional<MetricId> metric, boolean fails, Optional<Acceptance> acceptance) {}
 
     /**
      * Its cost in the tests or in a scenario.
@@ -160,6 +168,16 @@ public record ChangedMethod(
     /** Advice on a line, in two sentences. */
     public record Remedy(String rule, int line, String problem, String remedy) {}
 
+    /** The metric in which it has doubled, or that of its new lock. */
+    public Optional<MetricId> doubled() {
+        return doubling.metric();
+    }
+
+    @Override
+    public boolean fails() {
+        return doubling.fails();
+    }
+
     /** Whether it now calls a mock for each item of a loop, which earns a notice too. */
     public boolean repeatsMock() {
         return advice.stream().anyMatch(each -> each.rule().equals(ChangedLineWaste.MOCK_IN_LOOP));
@@ -167,7 +185,7 @@ public record ChangedMethod(
 
     /** Whether its notice is for a new lock. */
     public boolean takesNewLock() {
-        return doubled.equals(Optional.of(DoublingRule.SHARED_LOCKS));
+        return doubled().equals(Optional.of(DoublingRule.SHARED_LOCKS));
     }
 
     /** Whether the base has no such method. */
@@ -203,11 +221,11 @@ public record ChangedMethod(
     public Stream<Excess> excess() {
         List<Excess> all = new ArrayList<>();
         for (Compared cost : costs) {
-            if (!fails || !cost.in().equals(MethodWorkload.BACKGROUND)) {
+            if (!fails() || !cost.in().equals(MethodWorkload.BACKGROUND)) {
                 continue;
             }
             if (cost.equals(costs.get(0))) {
-                all.add(growth(cost, doubled.orElseThrow()));
+                all.add(growth(cost, doubled().orElseThrow()));
             } else if (cost.percent() >= 100) {
                 all.add(growth(cost, Metric.INSTRUCTIONS));
             }
@@ -219,8 +237,8 @@ public record ChangedMethod(
     public Stream<Excess> excessInRows() {
         return costs.stream()
                 .limit(1)
-                .filter(cost -> fails && !cost.in().equals(MethodWorkload.BACKGROUND))
-                .map(cost -> growth(cost, doubled.orElseThrow()));
+                .filter(cost -> fails() && !cost.in().equals(MethodWorkload.BACKGROUND))
+                .map(cost -> growth(cost, doubled().orElseThrow()));
     }
 
     @Override
@@ -228,18 +246,18 @@ public record ChangedMethod(
         Optional<Acceptance> own = Stream.concat(excessInRows(), excess())
                 .flatMap(each -> decision.apply(each).stream())
                 .findFirst();
-        return new ChangedMethod(
-                code, costs, doubled, own.filter(it -> !it.accepted()).isPresent(), own, lines, advice, source);
+        boolean fails = own.isPresent() && !own.get().accepted();
+        return new ChangedMethod(code, costs, new Doubling(doubled(), fails, own), lines, advice, source);
     }
 
     @Override
     public Stream<Acceptance> acceptances() {
-        return acceptance.stream();
+        return doubling.acceptance().stream();
     }
 
     @Override
     public boolean needsAttention() {
-        return doubled.isPresent() || !advice.isEmpty();
+        return doubled().isPresent() || !advice.isEmpty();
     }
 
     @Override

@@ -57,9 +57,6 @@ public record Costs(
     /**
      * The totals of the counted threads in one run, which has its own JVM.
      *
-     * @param asked deliveries the program was asked for
-     * @param seen deliveries the agent saw; empty without a delivery point
-     * @param deliveries the number of deliveries that the counts cover
      * @param counts of the whole run
      * @param window from the start of the first delivery to the end of the last; empty without a delivery point
      * @param allocatedBytes as the JVM reports them; empty if it does not
@@ -68,14 +65,22 @@ public record Costs(
      */
     @JsonInclude(Include.ALWAYS)
     public record RunTotals(
-            long asked,
-            OptionalLong seen,
-            long deliveries,
+            @JsonUnwrapped RunSize size,
             @JsonUnwrapped Counts counts,
             Optional<Window> window,
             OptionalLong allocatedBytes,
             OptionalLong madeByVmBytes,
             Map<String, ThreadTotals> threads) {}
+
+    /**
+     * The deliveries of one run.
+     *
+     * @param asked how many the program was asked for
+     * @param seen how many the agent saw; empty without a delivery point
+     * @param deliveries how many the counts cover
+     */
+    @JsonInclude(Include.ALWAYS)
+    public record RunSize(long asked, OptionalLong seen, long deliveries) {}
 
     /**
      * The part of a run that handles messages.

@@ -65,11 +65,6 @@ public sealed interface Finding permits HotMethod, QueryFinding, ChangedMethod {
         return false;
     }
 
-    /** Whether it has grown, but possibly by chance. */
-    default boolean varies() {
-        return false;
-    }
-
     /** The name of each rule that has decided it, with what that rule applied to. */
     default Stream<Map.Entry<String, String>> rules() {
         return Stream.empty();

@@ -262,7 +262,7 @@ public record HotMethod(
         return isUnchecked();
     }
 
-    @Override
+    /** Whether it has grown somewhere, but possibly by chance. */
     public boolean varies() {
         return costs.stream().anyMatch(Cost::varies);
     }

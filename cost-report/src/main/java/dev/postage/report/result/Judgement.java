@@ -2,7 +2,9 @@ package dev.postage.report.result;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.verdict.ExitCode;
@@ -25,20 +27,28 @@ import tools.jackson.databind.annotation.EnumNaming;
  * @param baseline the requested baseline, if any
  * @param limits every limit that applied
  * @param replacedLimits limits of the configuration that the command line overrides
- * @param grownMethods after a breach, the methods that grew most in the metrics of the broken limits
- * @param grownTypes after a breach, the allocated types that grew most in those metrics
+ * @param grown what has grown, after a breach
  * @param obstacles why the numbers are not compared
- * @param grownOwnMethods after a breach, the program's own methods that grew in any metric
  */
 public record Judgement(
         Word verdict,
         Optional<Earlier> baseline,
         List<LimitCheck> limits,
         List<ReplacedLimit> replacedLimits,
-        Optional<List<MethodGrowth>> grownMethods,
-        @OmittedIfEmpty List<TypeGrowth> grownTypes,
-        @OmittedIfEmpty List<Verdict.Obstacle> obstacles,
-        @OmittedIfEmpty List<MethodGrowth> grownOwnMethods) {
+        @JsonUnwrapped Grown grown,
+        @OmittedIfEmpty List<Verdict.Obstacle> obstacles) {
+
+    /**
+     * What has grown since the baseline. All of it is empty unless a limit is broken.
+     *
+     * @param methods those that grew most in the metrics of the broken limits
+     * @param types the allocated types that grew most in those metrics
+     * @param ownMethods the program's own methods that grew in any metric
+     */
+    public record Grown(
+            @JsonProperty("grownMethods") Optional<List<MethodGrowth>> methods,
+            @JsonProperty("grownTypes") @OmittedIfEmpty List<TypeGrowth> types,
+            @JsonProperty("grownOwnMethods") @OmittedIfEmpty List<MethodGrowth> ownMethods) {}
 
     /** The verdicts, from best to worst. */
     @EnumNaming(KebabCaseStrategy.class)
@@ -92,10 +102,8 @@ public record Judgement(
                         name, earlier.steady(), earlier.cold(), earlier.otherBuild(), earlier.dateCorrected())),
                 limits,
                 replacedLimits,
-                grownMethods,
-                grownTypes,
-                obstacles,
-                grownOwnMethods);
+                grown,
+                obstacles);
     }
 
     /** What remains of a breach with these checks. */
@@ -107,8 +115,7 @@ public record Judgement(
             case NOT_COMPARABLE -> obstacles.isEmpty() ? Word.NOT_EXACT : Word.NOT_COMPARABLE;
             default -> verdict;
         };
-        return new Judgement(
-                word, baseline, checks, replacedLimits, grownMethods, grownTypes, obstacles, grownOwnMethods);
+        return new Judgement(word, baseline, checks, replacedLimits, grown, obstacles);
     }
 
     /** The limits with this outcome. */

@@ -125,7 +125,7 @@ public record Measured(
     /** The two runs whose difference is the steady cost, the larger one last. */
     public List<Costs.RunTotals> compared() {
         List<Costs.RunTotals> runs = costs.runs();
-        int end = certainty.proof().linearity().isPresent() ? Math.max(2, runs.size() - 1) : runs.size();
+        int end = certainty.proof().proving().linearity().isPresent() ? Math.max(2, runs.size() - 1) : runs.size();
         return runs.subList(end - 2, end);
     }
 
@@ -137,7 +137,8 @@ public record Measured(
     /** The methods that grew most since the baseline; after a breach, in the metrics of the broken limits. */
     public List<MethodGrowth> grown() {
         return judgement
-                .grownMethods()
+                .grown()
+                .methods()
                 .or(() -> fresh.map(Fresh::grown))
                 .orElseGet(() -> causes.changedMethods().stream()
                         .flatMap(List::stream)
@@ -148,6 +149,8 @@ public record Measured(
 
     /** After a breach, the program's own methods that grew; empty if {@link #grown()} shows them all. */
     public List<MethodGrowth> grownOwn() {
-        return grown().containsAll(judgement.grownOwnMethods()) ? List.of() : judgement.grownOwnMethods();
+        return grown().containsAll(judgement.grown().ownMethods())
+                ? List.of()
+                : judgement.grown().ownMethods();
     }
 }

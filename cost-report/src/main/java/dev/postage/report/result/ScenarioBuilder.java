@@ -100,9 +100,7 @@ final class ScenarioBuilder {
     private static Costs.RunTotals run(Run run) {
         ByteCheck window = run.measuredBytes();
         return new Costs.RunTotals(
-                run.n(),
-                run.seen(),
-                run.n(),
+                new Costs.RunSize(run.n(), run.seen(), run.n()),
                 run.whole().total(),
                 run.window().map(tally -> new Costs.Window(tally.total(), window.allocated(), window.madeByVm())),
                 run.bytes().allocated(),
@@ -138,7 +136,7 @@ final class ScenarioBuilder {
                         .distinct()
                         .count()
                 == 1;
-        boolean repeated = cost.exactness() instanceof Exactness.Identical;
+
         return new Certainty.Proof(
                 comparison.measurements(),
                 comparison.jvms(),
@@ -147,13 +145,18 @@ final class ScenarioBuilder {
                         .filter(same -> cost.stability().repeats().size() > 1),
                 comparison.run(),
                 comparison.controlled(),
-                linearity.map(proved -> Sameness.of(repeated)),
-                linearity
-                        .map(proved -> cost.runs().all().stream().map(Run::n).toList())
-                        .orElse(List.of()),
-                linearity,
+                proving(linearity),
                 comparison.middle(),
                 cost.windows());
+    }
+
+    private Certainty.Proving proving(Optional<Linearity> linearity) {
+        if (linearity.isEmpty()) {
+            return new Certainty.Proving(Optional.empty(), List.of(), linearity);
+        }
+        Sameness repeated = Sameness.of(cost.exactness() instanceof Exactness.Identical);
+        return new Certainty.Proving(
+                Optional.of(repeated), cost.runs().all().stream().map(Run::n).toList(), linearity);
     }
 
     private Judgement judgement() {
@@ -163,10 +166,15 @@ final class ScenarioBuilder {
                 judged.baseline().map(this::earlier),
                 judged.checks(),
                 judged.replaced(),
-                verdict instanceof Verdict.Breach breach ? Optional.of(breach.grown()) : Optional.empty(),
-                verdict instanceof Verdict.Breach breach ? breach.types() : List.of(),
-                verdict.obstacles(),
-                judged.grownOwn());
+                grown(),
+                verdict.obstacles());
+    }
+
+    private Judgement.Grown grown() {
+        if (judged.verdict() instanceof Verdict.Breach breach) {
+            return new Judgement.Grown(Optional.of(breach.grown()), breach.types(), judged.grownOwn());
+        }
+        return new Judgement.Grown(Optional.empty(), List.of(), judged.grownOwn());
     }
 
     private Judgement.Earlier earlier(Baseline baseline) {

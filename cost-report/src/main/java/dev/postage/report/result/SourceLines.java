@@ -2,6 +2,7 @@ package dev.postage.report.result;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.postage.report.cost.Cost;
 import dev.postage.report.cost.Leaks;
@@ -29,8 +30,7 @@ import java.util.stream.Stream;
  * @param culprits the lines behind a broken limit
  * @param costliest the lines that cost most in each metric, and those that pay for waste
  * @param ownersByCaller the cost by owner, with the work of the JDK charged to its callers
- * @param oldBaseline whether the scenario is compared with a baseline that has no lines
- * @param problem why the lines could not be measured
+ * @param missing why there are no lines, now or in the baseline
  * @param leaks what holds the retained memory; empty unless a limit on it is broken
  * @param startup the lines behind a cold start that has a notice, or that broke a limit along with the steady cost
  * @param advice the work that could be avoided, most expensive first
@@ -41,8 +41,7 @@ public record SourceLines(
         Culprits culprits,
         List<LineCost> costliest,
         Map<String, Counts> ownersByCaller,
-        boolean oldBaseline,
-        Optional<String> problem,
+        @JsonUnwrapped Missing missing,
         Optional<Leaks> leaks,
         Optional<Culprits> startup,
         @OmittedIfEmpty List<Waste> advice,
@@ -56,6 +55,14 @@ public record SourceLines(
     /** A line with no more than one part in this many, such as a closing brace, is not expensive in any program. */
     private static final long NEGLIGIBLE = 1_000;
 
+    /**
+     * The lines that a scenario lacks.
+     *
+     * @param oldBaseline whether it is compared with a baseline that has none
+     * @param problem why its own could not be measured
+     */
+    public record Missing(boolean oldBaseline, Optional<String> problem) {}
+
     /** Empty unless the lines were measured, or that was tried. */
     static Optional<SourceLines> of(Judged judged) {
         LineCosts lines = judged.cost().lines();
@@ -64,14 +71,14 @@ public record SourceLines(
         }
         Culprits culprits = Culprits.of(judged);
         List<LineCost> costliest = costliest(judged.cost());
+        boolean oldBaseline = judged.comparable()
+                .filter(before -> before.breakdown().lines().isEmpty())
+                .isPresent();
         return Optional.of(new SourceLines(
                 culprits,
                 costliest,
                 lines.steady().owners(),
-                judged.comparable()
-                        .filter(before -> before.breakdown().lines().isEmpty())
-                        .isPresent(),
-                lines.problem(),
+                new Missing(oldBaseline, lines.problem()),
                 lines.inefficiencies().leaks(),
                 startup(judged),
                 lines.inefficiencies().waste(),

@@ -1,5 +1,6 @@
 package dev.postage.report.result;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -37,18 +38,13 @@ public record Timing(
      * @param processorNs of all its Java threads
      * @param elapsedNs by the wall clock
      * @param bytes allocated by all its Java threads
-     * @param pairs the number of samples; each is the difference between a longer and a shorter JVM
-     * @param warmUpMessages how many the shorter JVM handled
-     * @param timedMessages how many more the longer one handled, at most
      * @param caveats sentences on what limits these figures
      */
     public record Side(
             Range processorNs,
             Range elapsedNs,
             Range bytes,
-            int pairs,
-            long warmUpMessages,
-            long timedMessages,
+            @JsonUnwrapped Sampling sampling,
             List<String> caveats) {
 
         public Side {
@@ -60,6 +56,15 @@ public record Timing(
             return bytes.high().compareTo(BigDecimal.ONE) < 0;
         }
     }
+
+    /**
+     * How one program was timed.
+     *
+     * @param pairs the number of samples; each is the difference between a longer and a shorter JVM
+     * @param warmUpMessages how many the shorter JVM handled
+     * @param timedMessages how many more the longer one handled, at most
+     */
+    public record Sampling(int pairs, long warmUpMessages, long timedMessages) {}
 
     /**
      * The old side, and how the new one relates to it. A ratio is new divided by old, and is empty if a sample was not

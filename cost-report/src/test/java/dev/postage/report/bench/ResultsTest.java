@@ -27,11 +27,7 @@ final class ResultsTest {
     private static final Conditions CONDITIONS = new Conditions(
             "2026-12-01T10:00:00Z",
             new Conditions.Machine(2, "", 1L << 34, "Linux 6 amd64"),
-            "OpenJDK 17",
-            "RabbitMQ 4.0.5",
-            "client 5",
-            "0".repeat(64),
-            "0123456789ab+",
+            new Conditions.Software("OpenJDK 17", "RabbitMQ 4.0.5", "client 5", "0".repeat(64), "0123456789ab+"),
             90_000,
             512,
             5);

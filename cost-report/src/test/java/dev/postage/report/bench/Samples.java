@@ -27,16 +27,10 @@ final class Samples {
         long window = MESSAGES * nsPerMessage;
         return new Sample(
                 round,
-                MESSAGES,
-                window,
-                window,
-                Math.round(window * busyShare),
-                MESSAGES * 1_000,
-                window / 100,
-                MESSAGES / 2,
-                window / 2,
-                emptyShare > 0 ? 0 : 1_000,
-                Math.round(window * emptyShare));
+                new ConsumerWork(
+                        MESSAGES, window, window, Math.round(window * busyShare), MESSAGES * 1_000, window / 100),
+                new Sample.Feeding(
+                        MESSAGES / 2, window / 2, emptyShare > 0 ? 0 : 1_000, Math.round(window * emptyShare)));
     }
 
     static LoopResult loop(String name, long... nsPerMessage) {

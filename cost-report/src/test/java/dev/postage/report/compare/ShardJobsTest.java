@@ -46,7 +46,7 @@ final class ShardJobsTest {
         ShardResult.Request first = job("git commit -q --amend -m 'Job 1' -m 'Postage-Accept: Shop#bill +400%'");
         ShardResult.Request second = job("git commit -q --amend -m 'Job 2' -m 'Postage-Accept: Shop#bill +400%'");
 
-        assertThat(first.commit()).isNotEqualTo(second.commit());
+        assertThat(first.commits().commit()).isNotEqualTo(second.commits().commit());
         assertThat(merge(first, second).exitCode()).isZero();
     }
 

@@ -144,8 +144,8 @@ final class SizeMeasurementIT {
         assertThat(cost.diagnosis().sizes().samples())
                 .noneMatch(sample -> sample.lines().isEmpty());
         assertThat(objects.complexity()).contains(Complexity.QUADRATIC);
-        assertThat(objects.lines().get(0).line().position()).isEqualTo("Grid.handle(Grid.java:6)");
-        assertThat(objects.lines().get(0).term().coefficient()).isEqualByComparingTo("1");
+        assertThat(objects.contributors().lines().get(0).line().position()).isEqualTo("Grid.handle(Grid.java:6)");
+        assertThat(objects.contributors().lines().get(0).term().coefficient()).isEqualByComparingTo("1");
     }
 
     private static List<Double> objects(Cost cost) {

@@ -45,7 +45,12 @@ final class ChangedMethodTest {
                 Optional.of("Codes.java"),
                 Optional.of(4));
         ChangedMethod method = new ChangedMethod(
-                code, List.of(), Optional.empty(), false, Optional.empty(), List.of(), List.of(), Optional.empty());
+                code,
+                List.of(),
+                new ChangedMethod.Doubling(Optional.empty(), false, Optional.empty()),
+                List.of(),
+                List.of(),
+                Optional.empty());
 
         assertThat(new ChangedMethodWords(method).name()).isEqualTo("Codes.lambda$static(Codes.java:4)");
     }

@@ -183,9 +183,7 @@ final class FindingTest {
         return new ChangedMethod(
                 CODE,
                 List.of(cost),
-                Optional.of(Metric.INSTRUCTIONS),
-                true,
-                Optional.empty(),
+                new ChangedMethod.Doubling(Optional.of(Metric.INSTRUCTIONS), true, Optional.empty()),
                 List.of(),
                 List.of(),
                 Optional.empty());

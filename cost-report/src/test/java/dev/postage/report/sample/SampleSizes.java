@@ -53,8 +53,9 @@ public final class SampleSizes {
                 Optional.of(formula),
                 leading.complexity(),
                 leading.complexity(),
-                List.of(new Curve.MethodTerm(Estimated.HANDLER, leading)),
-                List.of(new Curve.LineTerm(LINE, leading)));
+                new Curve.Contributors(
+                        List.of(new Curve.MethodTerm(Estimated.HANDLER, leading)),
+                        List.of(new Curve.LineTerm(LINE, leading))));
     }
 
     /** A cost with these curves, of which the first must be that of the instructions */

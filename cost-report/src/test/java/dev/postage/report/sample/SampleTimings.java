@@ -31,7 +31,7 @@ public final class SampleTimings {
     /** The report with this many real bytes, and this many of 10,000 samples for each type that grew. */
     public static Result againstBaseline(int bytes, int... samples) throws Exception {
         String type =
-                untimed().measured().get(0).judgement().grownTypes().get(0).type();
+                untimed().measured().get(0).judgement().grown().types().get(0).type();
         List<Timing.SampledType> types = Arrays.stream(samples)
                 .mapToObj(count ->
                         new Timing.SampledType(type, BigDecimal.valueOf((long) bytes * count, 4), count, 10_000))
@@ -55,7 +55,11 @@ public final class SampleTimings {
 
     private static Timing.Side side(int bytes, int elapsedNs) {
         return new Timing.Side(
-                range(1_234, 41), range(elapsedNs, 50), range(bytes, bytes / 3_500.0), 5, 400_000, 800_000, List.of());
+                range(1_234, 41),
+                range(elapsedNs, 50),
+                range(bytes, bytes / 3_500.0),
+                new Timing.Sampling(5, 400_000, 800_000),
+                List.of());
     }
 
     private static Result report(Timing timing) throws Exception {

@@ -15,7 +15,7 @@ public final class ThroughputPage {
     private static final int NAME_WIDTH = 17;
 
     private static final Comparator<Results> BY_BROKER_AND_DATE = Comparator.comparing(
-                    (Results results) -> results.conditions().broker())
+                    (Results results) -> results.conditions().software().broker())
             .thenComparing(results -> results.conditions().date());
 
     private final StringBuilder out = new StringBuilder();
@@ -42,11 +42,14 @@ public final class ThroughputPage {
 
     private void summary(Results results) {
         Conditions conditions = results.conditions();
-        out.append("\n## ").append(conditions.broker()).append(results.complete() ? "" : " (stopped early)");
+        out.append("\n## ").append(conditions.software().broker()).append(results.complete() ? "" : " (stopped early)");
         out.append("\n\nBroker, feeder and consumer shared ")
                 .append(machine(conditions.machine()))
                 .append(".\n");
-        out.append(conditions.jdk()).append("; ").append(conditions.client()).append(".\n\n");
+        out.append(conditions.software().jdk())
+                .append("; ")
+                .append(conditions.software().client())
+                .append(".\n\n");
         out.append("""
                 | scenario | loop | median per second | worst | best | CPU µs | bytes | against the loop above |
                 |---|---|--:|--:|--:|--:|--:|---|
@@ -60,11 +63,11 @@ public final class ThroughputPage {
         List<String> cells = List.of(
                 scenario.name() + caveat(scenario.limit()),
                 loop.name(),
-                Numbers.whole(loop.medianPerSecond()),
-                Numbers.whole(loop.worstPerSecond()),
-                Numbers.whole(loop.bestPerSecond()),
-                ThroughputNumbers.micros(loop.cpuNsPerMessage()),
-                Numbers.whole(loop.allocatedBytesPerMessage()),
+                Numbers.whole(loop.rates().medianPerSecond()),
+                Numbers.whole(loop.rates().worstPerSecond()),
+                Numbers.whole(loop.rates().bestPerSecond()),
+                ThroughputNumbers.micros(loop.usage().cpuNsPerMessage()),
+                Numbers.whole(loop.usage().allocatedBytesPerMessage()),
                 verdictAgainstPrevious(scenario, loop));
         out.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }
@@ -91,10 +94,10 @@ public final class ThroughputPage {
 
     private void figures(Results results) {
         Conditions conditions = results.conditions();
-        out.append("\n### ").append(conditions.broker()).append("\n\n");
+        out.append("\n### ").append(conditions.software().broker()).append("\n\n");
         out.append("Measured ").append(conditions.date());
-        if (!conditions.commit().isEmpty()) {
-            out.append(", commit `").append(conditions.commit()).append('`');
+        if (!conditions.software().commit().isEmpty()) {
+            out.append(", commit `").append(conditions.software().commit()).append('`');
         }
         out.append(".\n\n```\n").append(chart(results)).append("```\n\n```\n");
         out.append(ThroughputTable.render(results)).append("```\n");
@@ -110,7 +113,7 @@ public final class ThroughputPage {
     private static String chart(Results results) {
         long most = results.scenarios().stream()
                 .flatMap(scenario -> scenario.loops().stream())
-                .mapToLong(LoopResult::bestPerSecond)
+                .mapToLong(loop -> loop.rates().bestPerSecond())
                 .max()
                 .orElse(1);
         StringBuilder chart =
@@ -118,11 +121,13 @@ public final class ThroughputPage {
         for (ScenarioThroughput scenario : results.scenarios()) {
             chart.append('\n').append(scenario.name()).append('\n');
             for (LoopResult loop : scenario.loops()) {
-                int filled = length(loop.worstPerSecond(), most);
-                int light = length(loop.bestPerSecond(), most) - filled;
+                int filled = length(loop.rates().worstPerSecond(), most);
+                int light = length(loop.rates().bestPerSecond(), most) - filled;
                 chart.append(("  " + loop.name() + " ".repeat(NAME_WIDTH)).substring(0, NAME_WIDTH));
                 chart.append("█".repeat(filled)).append("░".repeat(light));
-                chart.append(' ').append(Numbers.whole(loop.medianPerSecond())).append('\n');
+                chart.append(' ')
+                        .append(Numbers.whole(loop.rates().medianPerSecond()))
+                        .append('\n');
             }
         }
         return chart.toString();

@@ -21,10 +21,11 @@ final class ThroughputTable {
     public static String render(Results results) {
         Conditions conditions = results.conditions();
         Content content = new Content()
-                .paragraph("Messages per second on " + conditions.broker()
+                .paragraph("Messages per second on " + conditions.software().broker()
                         + (results.complete() ? "" : " (stopped early)"))
                 .paragraph(conditions.machine().processors() + " processors shared by broker, feeder and consumer")
-                .paragraph(conditions.jdk() + "; " + conditions.client())
+                .paragraph(conditions.software().jdk() + "; "
+                        + conditions.software().client())
                 .paragraph("Runs of " + conditions.runSeconds() + " s or more, prefetch " + conditions.prefetch()
                         + ", each message acknowledged");
         for (ScenarioThroughput scenario : results.scenarios()) {
@@ -54,13 +55,13 @@ final class ThroughputTable {
             table.row()
                     .text(loop.name())
                     .numbers(
-                            Numbers.whole(loop.medianPerSecond()),
-                            Numbers.whole(loop.worstPerSecond()),
-                            Numbers.whole(loop.bestPerSecond()),
-                            ThroughputNumbers.micros(loop.cpuNsPerMessage()),
-                            Numbers.whole(loop.allocatedBytesPerMessage()),
-                            ThroughputNumbers.share(loop.collectionShare()),
-                            ThroughputNumbers.share(loop.idleShare()))
+                            Numbers.whole(loop.rates().medianPerSecond()),
+                            Numbers.whole(loop.rates().worstPerSecond()),
+                            Numbers.whole(loop.rates().bestPerSecond()),
+                            ThroughputNumbers.micros(loop.usage().cpuNsPerMessage()),
+                            Numbers.whole(loop.usage().allocatedBytesPerMessage()),
+                            ThroughputNumbers.share(loop.usage().collectionShare()),
+                            ThroughputNumbers.share(loop.usage().idleShare()))
                     .numbers(loop.delay()
                             .map(delay -> LongStream.of(delay.p50Ns(), delay.p99Ns(), delay.p999Ns(), delay.maxNs())
                                     .mapToObj(ThroughputNumbers::micros)

@@ -79,6 +79,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
             List<MethodNode> bytecode) {
         Optional<DoublingRule> lead = rules.stream().findFirst();
         Optional<MetricId> doubled = lead.flatMap(rule -> rule.doubled(key));
+        boolean fails = lead.isPresent() && fails(lead.get(), key, strict);
         Map<SourceSite, Counts> sites =
                 lead.map(rule -> present(rule.work(), key).sites()).orElse(Map.of());
 
@@ -88,9 +89,7 @@ record ChangedMethodBuilder(MethodKey key, List<DoublingRule> rules, boolean str
         return new ChangedMethod(
                 new ChangedCode(code.kind(), code.className(), code.method(), code.descriptor(), code.file(), line),
                 rules.stream().map(rule -> compared(rule, key)).toList(),
-                doubled,
-                lead.filter(rule -> fails(rule, key, strict)).isPresent(),
-                Optional.empty(),
+                new ChangedMethod.Doubling(doubled, fails, Optional.empty()),
                 lines.keySet().stream()
                         .sorted()
                         .map(number -> line(number, lines.get(number), sites, bytecode))

@@ -31,13 +31,7 @@ public final class ShardMethods {
         for (MethodWorkload work : workloads) {
             sides(work).forEach((side, costs) -> {
                 BiConsumer<Optional<SourceSite>, Counts> add = (site, cost) -> sums.add(new ShardResult.Sum(
-                        work.name(),
-                        side,
-                        work.confirmed().contains(key),
-                        site,
-                        cost.instructions(),
-                        cost.blocks(),
-                        cost.extra()));
+                        work.name(), side, work.confirmed().contains(key), site, ShardResult.Work.of(cost)));
                 if (costs.containsKey(key)) {
                     add.accept(Optional.empty(), costs.get(key).total());
                     costs.get(key).sites().forEach((site, cost) -> add.accept(Optional.of(site), cost));
@@ -104,7 +98,7 @@ public final class ShardMethods {
     }
 
     private static MethodCost cost(ShardResult.Sum sum) {
-        Counts counts = new Counts(sum.instructions(), sum.objects(), 0, new TreeMap<>(sum.events()));
+        Counts counts = sum.work().counts();
         return sum.site()
                 .map(site -> new MethodCost(Counts.ZERO, Map.of(site, counts)))
                 .orElseGet(() -> new MethodCost(counts, Map.of()));

@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param formula empty if the counts fit no class
  * @param atLeast the best class that the counts allow, even if there is no formula
  * @param atMost the worst class that they suggest, even if there is no formula
- * @param methods up to three methods behind the leading term, the largest first; empty for a constant cost
- * @param lines the same for the lines of the program's own code; empty unless they were measured
+ * @param contributors the code behind the leading term
  */
 public record Curve(
         String metric,
@@ -24,10 +23,24 @@ public record Curve(
         Optional<Formula> formula,
         Complexity atLeast,
         Complexity atMost,
-        List<MethodTerm> methods,
-        List<LineTerm> lines) {
+        Contributors contributors) {
     /** The measured cost of one message, rounded to three decimal places. */
     public record Point(long size, BigDecimal value) {}
+
+    /**
+     * The code that adds most to the leading term, the largest part first.
+     *
+     * @param methods up to three; empty for a constant cost
+     * @param lines the same for the lines of the program's own code; empty unless they were measured
+     */
+    public record Contributors(List<MethodTerm> methods, List<LineTerm> lines) {
+        public static final Contributors NONE = new Contributors(List.of(), List.of());
+
+        public Contributors {
+            methods = List.copyOf(methods);
+            lines = List.copyOf(lines);
+        }
+    }
 
     /** A method's part of the leading term, excluding its callees. */
     public record MethodTerm(MethodKey method, Formula.Term term) {}
@@ -41,8 +54,6 @@ public record Curve(
 
     public Curve {
         points = List.copyOf(points);
-        methods = List.copyOf(methods);
-        lines = List.copyOf(lines);
     }
 
     /** The most likely class; empty if the counts fit none. */

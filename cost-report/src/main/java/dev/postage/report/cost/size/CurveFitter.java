@@ -39,16 +39,17 @@ final class CurveFitter {
         if (!fits(formula, points) || outgrows(shape)) {
             return withoutClass(points, found);
         }
-        Sources sources = new Sources(classifier, shape, metric);
-        boolean grows = shape.isWorseThan(Shape.CONSTANT);
+
         return new Curve(
-                metric.label(),
-                points,
-                Optional.of(formula),
-                found.atLeast(),
-                found.atMost(),
-                grows ? sources.methods(methods) : List.of(),
-                grows ? sources.lines(samples) : List.of());
+                metric.label(), points, Optional.of(formula), found.atLeast(), found.atMost(), contributors(shape));
+    }
+
+    private Curve.Contributors contributors(Shape shape) {
+        if (!shape.isWorseThan(Shape.CONSTANT)) {
+            return Curve.Contributors.NONE;
+        }
+        Sources sources = new Sources(classifier, shape, metric);
+        return new Curve.Contributors(sources.methods(methods), sources.lines(samples));
     }
 
     private Curve.Point point(SizeSample sample) {
@@ -140,6 +141,6 @@ final class CurveFitter {
             suggested = total.exponent(2, 3) < 2.2 ? Complexity.QUADRATIC : Complexity.EXPONENTIAL;
         }
         Complexity atMost = Collections.max(List.of(suggested, found.atMost()));
-        return new Curve(metric.label(), points, Optional.empty(), found.atLeast(), atMost, List.of(), List.of());
+        return new Curve(metric.label(), points, Optional.empty(), found.atLeast(), atMost, Curve.Contributors.NONE);
     }
 }

@@ -57,8 +57,8 @@ final class LineAnnotations {
 
     private static void addWorseClasses(Measured measured, List<Annotation> all) {
         for (SizeDiagnosis.WorseClass worse : SizeDiagnosis.worseClasses(measured)) {
-            if (!worse.curve().lines().isEmpty()) {
-                LineCost line = worse.curve().lines().get(0).line();
+            if (!worse.curve().contributors().lines().isEmpty()) {
+                LineCost line = worse.curve().contributors().lines().get(0).line();
                 all.add(Annotation.of(
                         line, measured.name(), List.of(worse.sentence().plain()), Level.CULPRIT));
             }

@@ -69,7 +69,7 @@ public final class ExactnessFormatter {
         Certainty certainty = measured.certainty();
         Proof proof = certainty.proof();
         if (certainty.exact()) {
-            return proof.linearity().isPresent() ? Label.PROVED : Label.EXACT;
+            return proof.proving().linearity().isPresent() ? Label.PROVED : Label.EXACT;
         }
         if (proof.jvms() == 0 && proof.measurements() == 1) {
             return Label.ONCE;
@@ -80,7 +80,7 @@ public final class ExactnessFormatter {
         if (proof.windows().isPresent()) {
             return differNotably(proof.windows().get()) ? Label.NOT_LINEAR : Label.REPEATABLE;
         }
-        boolean repeatable = proof.repeated().equals(Optional.of(Sameness.IDENTICAL));
+        boolean repeatable = proof.proving().repeated().equals(Optional.of(Sameness.IDENTICAL));
         return repeatable && grows(measured).isPresent() ? Label.NOT_LINEAR : Label.VARIES;
     }
 
@@ -136,7 +136,7 @@ public final class ExactnessFormatter {
 
     /** The failed linearity check, if later messages cost more or less than earlier ones. */
     public static Optional<Linearity> grows(Measured measured) {
-        return measured.certainty().proof().linearity().filter(linearity -> !linearity.linear());
+        return measured.certainty().proof().proving().linearity().filter(linearity -> !linearity.linear());
     }
 
     /** The legend for the words that the report uses, one line each. */
@@ -211,11 +211,12 @@ public final class ExactnessFormatter {
     }
 
     private static String proof(Proof proof) {
-        String linear = proof.linearity()
+        String linear = proof.proving()
+                .linearity()
                 .map(linearity -> "linear (" + earlier(linearity) + " cost the same as " + later(linearity) + ")")
                 .orElse("");
-        String runs =
-                PlainText.enumerated(proof.runs().stream().map(Numbers::whole).toList());
+        String runs = PlainText.enumerated(
+                proof.proving().runs().stream().map(Numbers::whole).toList());
         return linear + " and repeatable (runs of " + runs + " messages, each in "
                 + PlainText.counted(proof.measurements(), "fresh JVM") + ")";
     }

@@ -86,7 +86,7 @@ public final class JitFindings {
     private List<String> byType() {
         List<String> sentences = new ArrayList<>();
         BigDecimal removed = BigDecimal.ZERO;
-        for (TypeGrowth type : measured.judgement().grownTypes()) {
+        for (TypeGrowth type : measured.judgement().grown().types()) {
             Optional<Timing.SampledType> sampled = timing.types().stream()
                     .filter(each -> each.type().equals(type.type()))
                     .findFirst();

@@ -44,7 +44,7 @@ public final class SecondOpinion {
             Optional<Measured> measured = report.measured(plan.name());
             if (measured.isPresent()) {
                 listener.scenarioBegins("timing " + plan.name(), plans.indexOf(plan) + 1, plans.size());
-                long messages = measured.get().costs().runs().get(0).asked();
+                long messages = measured.get().costs().runs().get(0).size().asked();
                 Timing timing = Timings.of(plan, time(new Subject(plan, messages)), Optional.empty());
                 timings.add(withTypes(timing, plan, measured.get()));
             }
@@ -100,7 +100,7 @@ public final class SecondOpinion {
 
     /** After a broken limit on allocations, samples the grown types in JVMs of their own, whose time is not used. */
     private Timing withTypes(Timing timing, ScenarioPlan plan, Measured measured) throws InterruptedException {
-        List<TypeGrowth> grown = measured.judgement().grownTypes();
+        List<TypeGrowth> grown = measured.judgement().grown().types();
         if (timing.now().isEmpty() || grown.isEmpty() || timing.now().get().allocatesNothing()) {
             return timing;
         }
@@ -123,7 +123,7 @@ public final class SecondOpinion {
                         ProfiledEvent.ALLOC,
                         Sampler.choose(ProfiledEvent.ALLOC, runner),
                         messages -> listener.runBegins("sampling " + plan.name(), messages))
-                .after(side.warmUpMessages(), side.timedMessages())
+                .after(side.sampling().warmUpMessages(), side.sampling().timedMessages())
                 .taken()
                 .tree();
     }

@@ -76,9 +76,7 @@ public final class TimedProgram {
                         Intervals.mean(processorNs()),
                         Intervals.mean(elapsedNs()),
                         Intervals.mean(bytes()),
-                        windows.size(),
-                        chosen.warmUp(),
-                        chosen.timed(),
+                        new Timing.Sampling(windows.size(), chosen.warmUp(), chosen.timed()),
                         caveats(chosen)));
     }
 

@@ -2,6 +2,8 @@ package dev.postage.report.verdict.accept;
 
 import dev.postage.report.cost.Amount;
 import dev.postage.report.cost.MetricId;
+import dev.postage.report.verdict.Severity;
+import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
@@ -10,7 +12,7 @@ import java.util.Optional;
  *
  * @param suggested a ceiling that covers all of its growth, and that of the causes which share its line
  * @param given the line that accepts it, or else the newest one, whose ceiling is too low
- * @param row the test or scenario that grew most, which the next three components describe
+ * @param worst the test or scenario that grew most
  * @param partOf the cause whose line it shares, if both seem to belong to one change
  */
 public record Acceptance(
@@ -18,12 +20,17 @@ public record Acceptance(
         boolean accepted,
         String suggested,
         Optional<Given> given,
-        String row,
-        MetricId metric,
-        Amount before,
-        Amount now,
+        Growth worst,
         Optional<String> partOf) {
 
     /** A ceiling from a commit message, with the commit's abbreviated hash. */
     public record Given(String commit, String ceiling) {}
+
+    /** A test or scenario, with its cost in the metric that grew most. */
+    public record Growth(String row, MetricId metric, Amount before, Amount now) {
+        /** How many times as much it costs now. */
+        public BigDecimal factor() {
+            return Severity.factor(now, Optional.of(before));
+        }
+    }
 }

@@ -118,6 +118,11 @@ public final class Acceptor {
             Optional<Acceptance.Given> given = covering.or(linesFor(cause)::findFirst)
                     .map(line ->
                             new Acceptance.Given(line.commit(), line.ceiling().withoutArticle(checks)));
+            Acceptance.Growth largest = new Acceptance.Growth(
+                    worst.row(),
+                    worst.metric(),
+                    worst.check().before().orElseThrow(),
+                    worst.check().actual());
             byCause.put(
                     cause,
                     new Acceptance(
@@ -125,10 +130,7 @@ public final class Acceptor {
                             covering.isPresent(),
                             suggested.written(checks),
                             given,
-                            worst.row(),
-                            worst.metric(),
-                            worst.check().before().orElseThrow(),
-                            worst.check().actual(),
+                            largest,
                             Optional.of(group.get(0)).filter(first -> !first.equals(cause))));
         }
     }

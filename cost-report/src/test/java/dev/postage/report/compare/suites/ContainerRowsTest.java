@@ -93,8 +93,7 @@ final class ContainerRowsTest {
 
     private SuiteCost suite(String change, String tests) throws Exception {
         SuiteCost suite = new ScriptedBuilds(folder, Map.of("change", change, "now", tests))
-                .counter(ScriptedBuilds.NOW)
-                .count()
+                .counted(ScriptedBuilds.NOW)
                 .suites()
                 .get("");
         return suite.withTests(

@@ -70,7 +70,7 @@ final class LongTestsTest {
     }
 
     private static LongTests longTests(ScriptedBuilds builds, boolean totalsSuffice) throws Exception {
-        SavedSuites before = SavedSuites.of(builds.counter(ScriptedBuilds.BASE).count(), DataMappings.NONE);
-        return LongTests.of(before, builds.counter(ScriptedBuilds.NOW).count(), totalsSuffice);
+        SavedSuites before = SavedSuites.of(builds.counted(ScriptedBuilds.BASE), DataMappings.NONE);
+        return LongTests.of(before, builds.counted(ScriptedBuilds.NOW), totalsSuffice);
     }
 }

@@ -18,8 +18,7 @@ final class ModuleCountsTest {
                 "now again", "a=1200 m0=500 m1=500 own=500; b=100 m0=40 own=40",
                 "outside", "7");
 
-        CountedSuites counted =
-                new ScriptedBuilds(folder, script).counter(ScriptedBuilds.NOW).count();
+        CountedSuites counted = new ScriptedBuilds(folder, script).counted(ScriptedBuilds.NOW);
 
         assertThat(counted.suites().get("").code().executed())
                 .containsEntry(new MethodKey("Cart", "m0", "()V"), 500L + 40 + 7)

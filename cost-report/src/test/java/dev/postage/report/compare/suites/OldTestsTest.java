@@ -43,10 +43,10 @@ final class OldTestsTest {
 
     private Optional<OldTests> oldTests(String jar, boolean stillRuns) throws Exception {
         ScriptedBuilds builds = new ScriptedBuilds(folder, Map.of("base", "a=9", "now", "a=90 edited", "jar", jar));
-        CountedSuites base = builds.counter(ScriptedBuilds.BASE).count();
+        CountedSuites base = builds.counted(ScriptedBuilds.BASE);
         base.tests().outcomes().passed().add(SCENARIO);
         before = SavedSuites.of(base, DataMappings.NONE);
-        now = builds.counter(ScriptedBuilds.NOW).count();
+        now = builds.counted(ScriptedBuilds.NOW);
         if (stillRuns) {
             now.tests().outcomes().passed().add(SCENARIO);
         }

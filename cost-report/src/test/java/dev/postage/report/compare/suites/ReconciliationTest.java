@@ -29,8 +29,7 @@ final class ReconciliationTest {
     void missesOnlyATestThatNoRowCanBe(String story, String reported, String missing, @TempDir Path folder)
             throws Exception {
         SuiteCost suite = new ScriptedBuilds(folder, Map.of("now", "a=1; b=1 nested; c skipped"))
-                .counter(ScriptedBuilds.NOW)
-                .count()
+                .counted(ScriptedBuilds.NOW)
                 .suites()
                 .get("");
         Set<ReportedTest> passed = Stream.of(reported.split(", ", 0))

@@ -128,8 +128,6 @@ final class RunawaysTest {
     }
 
     private CountedSuites count(String test) throws Exception {
-        return new ScriptedBuilds(folder, Map.of("base", test + "; b=1"))
-                .counter(ScriptedBuilds.BASE)
-                .count();
+        return new ScriptedBuilds(folder, Map.of("base", test + "; b=1")).counted(ScriptedBuilds.BASE);
     }
 }

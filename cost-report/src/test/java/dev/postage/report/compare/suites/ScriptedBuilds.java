@@ -153,9 +153,7 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
                     ? Map.of("abc1234", "Postage-Accept: " + script.get("accept"))
                     : Map.of();
             ShardResult.Request request = new ShardResult.Request(
-                    BASE.hash(),
-                    script.getOrDefault("commit", NOW.hash()),
-                    Optional.empty(),
+                    new ShardResult.Commits(BASE.hash(), script.getOrDefault("commit", NOW.hash()), Optional.empty()),
                     options,
                     options.contains("strict"),
                     options.contains("require-checked"),
@@ -216,8 +214,12 @@ final class ScriptedBuilds implements Builds, Findings.Verdicts {
         return folder.resolve("baselines/main.tests");
     }
 
+    CountedSuites counted(Commit commit) throws Exception {
+        return counter(commit).count("to count the tests", /* inShard= */ false);
+    }
+
     private SuiteCost suiteOf(Commit commit) throws Exception {
-        return counter(commit).count().suites().get("");
+        return counted(commit).suites().get("");
     }
 
     private Result settle(Draft report) {

@@ -44,7 +44,7 @@ final class SuiteCounterTest {
         ScriptedBuilds builds = new ScriptedBuilds(
                 folder, Map.of("now", first + "; b=1", "now plain", plain + "; b", "now again", again + "; b=1"));
 
-        CountedSuites counted = builds.counter(ScriptedBuilds.NOW).count();
+        CountedSuites counted = builds.counted(ScriptedBuilds.NOW);
 
         assertThat(counted.tests().statuses().values())
                 .containsExactlyElementsOf(Stream.ofNullable(status).toList());
@@ -65,7 +65,7 @@ final class SuiteCounterTest {
         ScriptedBuilds builds = new ScriptedBuilds(
                 folder, Map.of("now", "a=5 " + end + "; b=1", "now alone", "a=5", "now narrow", "a=5"));
 
-        assertThat(builds.counter(ScriptedBuilds.NOW).count().tests().failing())
+        assertThat(builds.counted(ScriptedBuilds.NOW).tests().failing())
                 .containsExactly(new ReportedTest("", "A", "runs"));
         assertThat(String.join(", ", builds.runs)).isEqualTo(runs);
     }
@@ -74,8 +74,7 @@ final class SuiteCounterTest {
     void theOnlyClassRunsOnceWithoutTheAgent() throws Exception {
         ScriptedBuilds builds = new ScriptedBuilds(folder, Map.of("now", "a=5 fails", "now plain", "a"));
 
-        assertThat(builds.counter(ScriptedBuilds.NOW).count().tests().statuses())
-                .containsValue(TestStatus.CUT_SHORT);
+        assertThat(builds.counted(ScriptedBuilds.NOW).tests().statuses()).containsValue(TestStatus.CUT_SHORT);
         assertThat(builds.runs).containsExactly("now(a)", "now plain(a)", "now(a)");
     }
 
@@ -85,7 +84,7 @@ final class SuiteCounterTest {
         ScriptedBuilds builds =
                 new ScriptedBuilds(folder, Map.of("now", "a=5 fails", "now alone", "a=5")).beside(other);
 
-        assertThat(builds.counter(ScriptedBuilds.NOW).count().tests().failing()).hasSize(1);
+        assertThat(builds.counted(ScriptedBuilds.NOW).tests().failing()).hasSize(1);
         assertThat(other.runs).containsExactly("now(b)", "now plain(b)");
     }
 
@@ -94,8 +93,7 @@ final class SuiteCounterTest {
         ScriptedBuilds builds = new ScriptedBuilds(
                 folder, Map.of("now", "a=5 retried; b=1", "now narrow", "", "now again", "a=9; b=1"));
 
-        assertThat(builds.counter(ScriptedBuilds.NOW).count().tests().recounted())
-                .hasSize(1);
+        assertThat(builds.counted(ScriptedBuilds.NOW).tests().recounted()).hasSize(1);
         assertThat(builds.runs).containsExactly("now(a b)", "now()", "now(a b)");
     }
 
@@ -104,7 +102,7 @@ final class SuiteCounterTest {
     void saysWhoseFaultACrashIs(String plain, String reason) throws Exception {
         ScriptedBuilds builds = new ScriptedBuilds(folder, Map.of("now", "crash", "now plain", plain));
 
-        assertThatThrownBy(builds.counter(ScriptedBuilds.NOW)::count)
+        assertThatThrownBy(() -> builds.counted(ScriptedBuilds.NOW))
                 .hasMessage("now has tests that " + reason + ": the JVM crashed");
     }
 
@@ -112,7 +110,7 @@ final class SuiteCounterTest {
     void aBaselineInMemoryIsTheSameAfterTheCacheHasStoredIt() throws Exception {
         ScriptedBuilds builds =
                 new ScriptedBuilds(folder, Map.of("now", "a=900 m0=500 json-api=70 objects=3 once=40 runs=4; b=1"));
-        SavedSuite saved = SavedSuites.of(builds.counter(ScriptedBuilds.NOW).count(), DataMappings.NONE)
+        SavedSuite saved = SavedSuites.of(builds.counted(ScriptedBuilds.NOW), DataMappings.NONE)
                 .baselines()
                 .get("");
 
@@ -165,8 +163,6 @@ final class SuiteCounterTest {
     }
 
     private CountedSuites count(String tests) throws Exception {
-        return new ScriptedBuilds(folder, Map.of("now", tests))
-                .counter(ScriptedBuilds.NOW)
-                .count();
+        return new ScriptedBuilds(folder, Map.of("now", tests)).counted(ScriptedBuilds.NOW);
     }
 }

@@ -90,8 +90,7 @@ final class UncheckedRowsTest {
 
     private SuiteCost suite(String change, String tests) throws Exception {
         return new ScriptedBuilds(folder, Map.of("change", change, "now", tests))
-                .counter(ScriptedBuilds.NOW)
-                .count()
+                .counted(ScriptedBuilds.NOW)
                 .suites()
                 .get("");
     }

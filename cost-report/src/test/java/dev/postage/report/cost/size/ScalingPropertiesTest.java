@@ -49,7 +49,7 @@ class ScalingPropertiesTest {
 
             assertThat(before.complexity()).contains(Complexity.LINEAR);
             assertThat(after.atLeast()).isEqualTo(Complexity.QUADRATIC).isGreaterThan(before.atMost());
-            assertThat(after.methods().get(0).method().name()).isEqualTo("m0");
+            assertThat(after.contributors().methods().get(0).method().name()).isEqualTo("m0");
             assertPredicts(after, methods);
         });
     }

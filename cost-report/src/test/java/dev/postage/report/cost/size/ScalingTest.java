@@ -141,7 +141,7 @@ class ScalingTest {
                     .toList();
             Scaling scaling = Scaling.of(samples, List.of("instructions", "sql.statements"));
             assertThat(scaling.curves())
-                    .flatExtracting(Curve::lines)
+                    .flatExtracting(curve -> curve.contributors().lines())
                     .extracting(source -> source.line().line() + " "
                             + source.line().description() + " " + source.term().coefficient())
                     .containsExactly("31 calls List.contains 5", "32 calls Prices.find 1");

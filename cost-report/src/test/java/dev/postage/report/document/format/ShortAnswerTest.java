@@ -178,10 +178,7 @@ final class ShortAnswerTest {
                 false,
                 "+900%",
                 Optional.empty(),
-                "shop.TillTest.t1",
-                Metric.BYTES,
-                new Amount(100, 1),
-                new Amount(900, 1),
+                new Acceptance.Growth("shop.TillTest.t1", Metric.BYTES, new Amount(100, 1), new Amount(900, 1)),
                 Optional.empty()));
         change(CodeChange.Kind.CHANGED, "shop.Till", "add", "(I)V", Optional.of(100L), 100);
 
@@ -265,7 +262,12 @@ final class ShortAnswerTest {
         ChangedCode code = new ChangedCode(
                 kind, type, Optional.of(name), Optional.of(descriptor), Optional.of("Till.java"), Optional.of(7));
         methods.add(new ChangedMethod(
-                code, List.of(cost), Optional.empty(), false, acceptance, List.of(), advice, Optional.empty()));
+                code,
+                List.of(cost),
+                new ChangedMethod.Doubling(Optional.empty(), false, acceptance),
+                List.of(),
+                advice,
+                Optional.empty()));
         account.add("{\"checked\": " + before.isPresent() + (before.isEmpty() ? ", \"reason\": \"new-tests\"" : "")
                 + ", \"code\": "
                 + CODE.formatted(kind == CodeChange.Kind.ADDED ? "added" : "changed", type, name, descriptor) + "}");

@@ -115,8 +115,7 @@ final class SizeReportTest {
                 Optional.empty(),
                 Complexity.CONSTANT,
                 Complexity.CUBIC,
-                List.of(),
-                List.of());
+                Curve.Contributors.NONE);
         Result report = limited(cost(erratic), "instructions<=linear");
 
         assertThat(text(report))
@@ -136,8 +135,7 @@ final class SizeReportTest {
                 whole.formula(),
                 whole.atLeast(),
                 whole.atMost(),
-                List.of(),
-                quadratic().lines());
+                new Curve.Contributors(List.of(), quadratic().contributors().lines()));
 
         assertThat(text(changed(linear(), spread)))
                 .contains("20 n² instructions. The largest part is 4.5 n² instructions");

@@ -10,7 +10,6 @@ import dev.postage.report.document.text.LineBreaks;
 import dev.postage.report.document.text.MetricWords;
 import dev.postage.report.document.text.PlainText;
 import dev.postage.report.result.Result;
-import dev.postage.report.verdict.Severity;
 import dev.postage.report.verdict.accept.AcceptLine;
 import dev.postage.report.verdict.accept.Acceptance;
 import java.util.Collection;
@@ -18,7 +17,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,15 +68,16 @@ public final class AcceptSections {
     }
 
     private static Text sentence(List<Acceptance> line, String verb) {
-        Acceptance cost = Collections.max(
-                line, Comparator.comparing(each -> Severity.factor(each.now(), Optional.of(each.before()))));
+        Acceptance cost =
+                Collections.max(line, Comparator.comparing(each -> each.worst().factor()));
         String others = line.size() == 1 ? "" : ", with " + PlainText.counted(line.size() - 1, "related change") + ",";
         Acceptance.Given given = cost.given().orElseThrow();
-        String growth = cost.before().equals(cost.now())
+        Acceptance.Growth worst = cost.worst();
+        String growth = worst.before().equals(worst.now())
                 ? "a cost that grows with the data"
-                : MetricWords.change(cost.metric(), cost.before(), cost.now());
+                : MetricWords.change(worst.metric(), worst.before(), worst.now());
         return Text.code(cost.cause())
                 .then(others + verb + given.ceiling() + " that commit " + given.commit() + " accepts: " + growth
-                        + (cost.row().equals(cost.cause()) ? "" : " in " + cost.row()));
+                        + (worst.row().equals(cost.cause()) ? "" : " in " + worst.row()));
     }
 }

@@ -74,8 +74,8 @@ public final class ChangedMethodSections {
                     each.accepted()
                             ? Text.of("accepted").in(Tone.WARNING)
                             : Text.of("FAIL").in(Tone.BAD));
-            if (!COLUMNS.contains(each.metric().type())) {
-                unseen.put(name, each.metric());
+            if (!COLUMNS.contains(each.worst().metric().type())) {
+                unseen.put(name, each.worst().metric());
             }
         }
         report.findings(QueryFinding.class).stream()

@@ -55,7 +55,8 @@ public final class LineSections {
         if (culprits.incomplete()) {
             content.paragraph(INCOMPLETE);
         }
-        if (!culprits.lines().isEmpty() && measured.sourceLines().orElseThrow().oldBaseline()) {
+        if (!culprits.lines().isEmpty()
+                && measured.sourceLines().orElseThrow().missing().oldBaseline()) {
             content.explanation(NO_LINES_IN_BASELINE);
         }
         measured.sourceLines()
@@ -77,7 +78,8 @@ public final class LineSections {
 
     /** Why there are no lines; empty if there are some. */
     public static Optional<String> whyNone(SourceLines lines) {
-        return lines.problem()
+        return lines.missing()
+                .problem()
                 .map(problem -> "The run that finds the source lines failed: " + problem)
                 .or(() -> lines.costliest().isEmpty() ? Optional.of(NO_LINES) : Optional.empty());
     }

@@ -71,13 +71,13 @@ public final class BreakdownSection {
         content.items(flameLinks).add(LineSections.costliest(measured)).add(TimeTables.all(measured));
         addMethods(
                 "Your own methods that grew",
-                measured.judgement().grownOwnMethods().stream().map(BreakdownSection::item));
+                measured.judgement().grown().ownMethods().stream().map(BreakdownSection::item));
         addMethods(
                 "Methods that changed most",
                 causes.changedMethods().orElse(List.of()).stream().map(BreakdownSection::item));
         addTypes(
                 "Allocated types that grew most",
-                measured.judgement().grownTypes().stream()
+                measured.judgement().grown().types().stream()
                         .map(type -> item(type.type(), type.now(), Optional.of(type.before()))));
         addMethods("Most expensive methods", causes.topMethods().stream().map(BreakdownSection::item));
         MetricId.extras(MetricFormatter.primaryAnd(measured.metrics(), metric -> true))

@@ -259,7 +259,7 @@ public final class ExpensiveLines {
     private List<String> problems() {
         return scenarios.stream()
                 .flatMap(scenario -> scenario.sourceLines().stream())
-                .filter(lines -> lines.problem().isPresent() || entries.isEmpty())
+                .filter(lines -> lines.missing().problem().isPresent() || entries.isEmpty())
                 .flatMap(lines -> LineSections.whyNone(lines).stream())
                 .distinct()
                 .toList();

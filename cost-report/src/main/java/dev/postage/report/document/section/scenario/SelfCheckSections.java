@@ -149,7 +149,9 @@ public final class SelfCheckSections {
                     madeByVmPerMessage(measured).map(Numbers::perMessage).orElse("unknown");
             table.row()
                     .add(Cells.scenario(measured.name()))
-                    .numbers(Numbers.whole(run.asked()), Numbers.known(run.seen()))
+                    .numbers(
+                            Numbers.whole(run.size().asked()),
+                            Numbers.known(run.size().seen()))
                     .numbers(Numbers.whole(run.counts().bytes()), Numbers.known(run.allocatedBytes()))
                     .numbers(Numbers.known(run.madeByVmBytes()), perMessage);
         }

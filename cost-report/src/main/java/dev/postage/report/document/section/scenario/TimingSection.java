@@ -73,8 +73,9 @@ public final class TimingSection {
     }
 
     private static String method(Side side) {
-        return "In brackets: 95 % confidence intervals from " + side.pairs() + " pairs of JVMs, after a warm-up of "
-                + Numbers.whole(side.warmUpMessages()) + " messages.";
+        return "In brackets: 95 % confidence intervals from " + side.sampling().pairs()
+                + " pairs of JVMs, after a warm-up of "
+                + Numbers.whole(side.sampling().warmUpMessages()) + " messages.";
     }
 
     private static String scope(List<Timing> timings) {

@@ -127,8 +127,14 @@ public final class SizeDiagnosis {
     private static String wholeTerm(Curve curve) {
         return curve.formula()
                 .map(Formula::leading)
-                .filter(whole -> !curve.lines().isEmpty()
-                        && 3 * curve.lines().get(0).term().coefficient().doubleValue()
+                .filter(whole -> !curve.contributors().lines().isEmpty()
+                        && 3
+                                        * curve.contributors()
+                                                .lines()
+                                                .get(0)
+                                                .term()
+                                                .coefficient()
+                                                .doubleValue()
                                 < 2 * whole.coefficient().doubleValue())
                 .map(whole -> Formulas.term(SizeDetails.metric(curve), whole) + ". The largest part is ")
                 .orElse("");
@@ -151,14 +157,16 @@ public final class SizeDiagnosis {
     static Map<String, Text> sources(Curve curve) {
         MetricId metric = SizeDetails.metric(curve);
         Map<String, Text> lines = new LinkedHashMap<>();
-        curve.lines().forEach(part -> lines.putIfAbsent(part.line().position(), source(metric, part)));
+        curve.contributors()
+                .lines()
+                .forEach(part -> lines.putIfAbsent(part.line().position(), source(metric, part)));
         if (!lines.isEmpty()) {
             return Collections.unmodifiableMap(lines);
         }
-        if (curve.methods().isEmpty()) {
+        if (curve.contributors().methods().isEmpty()) {
             return Map.of("", Text.of(Formulas.of(curve)));
         }
-        Curve.MethodTerm part = curve.methods().get(0);
+        Curve.MethodTerm part = curve.contributors().methods().get(0);
         String method = MethodNames.shortened(part.method());
         return Map.of(
                 method, Text.of(Formulas.term(metric, part.term()) + ", in ").thenCode(method));
@@ -181,7 +189,7 @@ public final class SizeDiagnosis {
      */
     public static boolean explainsAll(Measured measured) {
         List<MetricId> explained = brokenCurves(measured)
-                .filter(curve -> !curve.lines().isEmpty())
+                .filter(curve -> !curve.contributors().lines().isEmpty())
                 .map(SizeDetails::metric)
                 .toList();
         boolean onlyClasses = Breaches.ranked(measured).stream()

@@ -54,7 +54,7 @@ public record MethodTables(List<MetricId> metrics, long messages) {
                         tables.methods(measured.grownOwn(), Breaches.leadingMetric(measured)))
                 .labelled(
                         "Allocated types that grew most, per message:",
-                        tables.types(measured.judgement().grownTypes()));
+                        tables.types(measured.judgement().grown().types()));
     }
 
     private static MethodTables ofBreach(Measured measured) {
