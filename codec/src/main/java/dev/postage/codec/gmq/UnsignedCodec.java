@@ -47,7 +47,9 @@ final class UnsignedCodec extends ValueCodec {
     }
 
     static JsonValue json(long unsigned) {
-        return new JsonInteger(new BigInteger(Long.toUnsignedString(unsigned)));
+        return unsigned >= 0
+                ? JsonInteger.of(unsigned)
+                : new JsonInteger(new BigInteger(Long.toUnsignedString(unsigned)));
     }
 
     @Override

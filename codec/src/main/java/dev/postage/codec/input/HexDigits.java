@@ -1,9 +1,11 @@
 package dev.postage.codec.input;
 
 import dev.postage.codec.bytes.CodecException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -17,6 +19,9 @@ public final class HexDigits {
     private static final Pattern DECIMALS = Pattern.compile("[^,]*\\d\\s*,[\\s\\d,\\]}-]*");
     private static final String PREFIX = "0x";
     private static final String DIGITS = "hex digits";
+
+    /** The value of each Latin-1 character as a hex digit, or -1. */
+    private static final int[] VALUES = values();
 
     private final String text;
     private final byte[] octets;
@@ -38,9 +43,31 @@ public final class HexDigits {
         return text.contains(EscapedOctets.ESCAPE) ? EscapedOctets.of(text) : new HexDigits(text).read();
     }
 
-    /** Whether the text is one or more pairs of digits, and nothing else. */
-    static boolean arePairs(String text) {
-        return !text.isEmpty() && text.length() % 2 == 0 && endOfDigits(text, 0) == text.length();
+    /** The bytes of a text that is one or more pairs of digits and nothing else; empty for any other text. */
+    static Optional<byte[]> ofPairs(String text) {
+        // an array is read much faster than a string until the optimising compiler runs, which the command line's never
+        // does
+        byte[] digits = text.getBytes(StandardCharsets.ISO_8859_1);
+        if (digits.length == 0 || digits.length % 2 != 0) {
+            return Optional.empty();
+        }
+        byte[] octets = new byte[digits.length / 2];
+        for (int i = 0; i < octets.length; i++) {
+            int octet = VALUES[digits[2 * i] & 0xff] << 4 | VALUES[digits[2 * i + 1] & 0xff];
+            if (octet < 0) {
+                return Optional.empty();
+            }
+            octets[i] = (byte) octet;
+        }
+        return Optional.of(octets);
+    }
+
+    private static int[] values() {
+        int[] values = new int[256];
+        for (int c = 0; c < values.length; c++) {
+            values[c] = HexFormat.isHexDigit(c) ? HexFormat.fromHexDigit(c) : -1;
+        }
+        return values;
     }
 
     /** The index of the first character, from this one on, that is no hex digit. */

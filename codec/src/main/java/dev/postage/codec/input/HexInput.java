@@ -2,7 +2,6 @@ package dev.postage.codec.input;
 
 import dev.postage.codec.bytes.CodecException;
 import java.io.IOException;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,8 +41,9 @@ public final class HexInput {
     public Optional<byte[]> next() throws IOException, CodecException {
         Optional<String> line = line();
         // the usual form of a long input needs none of the patterns
-        if (line.isPresent() && HexDigits.arePairs(line.get())) {
-            return Optional.of(HexFormat.of().parseHex(line.get()));
+        Optional<byte[]> plain = line.flatMap(HexDigits::ofPairs);
+        if (plain.isPresent()) {
+            return plain;
         }
         while (line.isPresent() && NOTHING.matcher(line.get()).matches()) {
             passed = true;

@@ -156,6 +156,29 @@ class HexInputTest {
     }
 
     @Test
+    void readsEveryOctetInEitherCase() throws Exception {
+        byte[] all = new byte[256];
+        for (int i = 0; i < all.length; i++) {
+            all[i] = (byte) i;
+        }
+        String lower = HexFormat.of().formatHex(all);
+        String upper = HexFormat.of().withUpperCase().formatHex(all);
+
+        assertThat(messages(lower + "\n" + upper)).containsExactly(lower, lower);
+    }
+
+    /** The low byte of U+0130 is that of the digit 0, and U+FF10 is a full-width zero. */
+    @Test
+    void takesNoOtherCharacterForADigit() throws Exception {
+        assertThat(messages("00\u01300\n00\uff100\n00g0\n000g"))
+                .containsExactly(
+                        "at offset 1: expected hex digits but found '\u0130'",
+                        "at offset 1: expected hex digits but found '\uff10'",
+                        "at offset 1: expected hex digits but found 'g'",
+                        "at offset 1: expected pairs of hex digits but found half a byte");
+    }
+
+    @Test
     void readsAMillionOctetsOnALine() throws Exception {
         String digits = "0053".repeat(500_000);
         assertThat(messages(digits).get(0)).isEqualTo(digits);

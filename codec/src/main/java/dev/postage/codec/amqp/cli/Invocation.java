@@ -3,6 +3,7 @@ package dev.postage.codec.amqp.cli;
 import dev.postage.codec.bytes.CodecException;
 import dev.postage.codec.input.HexInput;
 import dev.postage.codec.input.TextInput;
+import dev.postage.codec.input.TextOutput;
 import dev.postage.codec.input.UserLocale;
 import dev.postage.codec.json.JsonException;
 import dev.postage.codec.json.JsonObject;
@@ -152,9 +153,9 @@ final class Invocation {
         boolean right = JsonResults.isRight(answer);
         allRight &= right;
         if (arguments.has("--json")) {
-            out.println(answer);
+            TextOutput.print(out, answer.toString());
         } else {
-            out.println(right ? command.plain(answer) : JsonResults.plainError(answer));
+            TextOutput.print(out, right ? command.plain(answer) : JsonResults.plainError(answer));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.postage.codec.json.JsonArray;
 import dev.postage.codec.json.JsonObject;
 import dev.postage.codec.json.JsonString;
 import dev.postage.codec.json.JsonValue;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -121,15 +122,32 @@ final class TreePrinter {
     /** Messages come from anywhere: what could steer a terminal is shown as an escape. */
     private void line(String words, int indent) {
         text.append(" ".repeat(indent));
-        int written = 0;
-        for (int i = 0; i < words.length(); i++) {
-            if (Character.isISOControl(words.charAt(i))) {
-                text.append(words, written, i)
-                        .append("\\u")
-                        .append(HexFormat.of().toHexDigits(words.charAt(i)));
-                written = i + 1;
+        if (hasControl(words)) {
+            appendEscaped(words);
+        } else {
+            text.append(words);
+        }
+        text.append('\n');
+    }
+
+    /** Every control character is in Latin-1, whose bytes are much quicker to search than a string. */
+    private static boolean hasControl(String words) {
+        for (byte c : words.getBytes(StandardCharsets.ISO_8859_1)) {
+            if (Character.isISOControl(c & 0xff)) {
+                return true;
             }
         }
-        text.append(words.substring(written)).append('\n');
+        return false;
+    }
+
+    private void appendEscaped(String words) {
+        for (int i = 0; i < words.length(); i++) {
+            char c = words.charAt(i);
+            if (Character.isISOControl(c)) {
+                text.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                text.append(c);
+            }
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.postage.codec.gmq.idl.IdlException;
 import dev.postage.codec.input.HexDigits;
 import dev.postage.codec.input.HexInput;
 import dev.postage.codec.input.TextInput;
+import dev.postage.codec.input.TextOutput;
 import dev.postage.codec.json.JsonInteger;
 import dev.postage.codec.json.JsonObject;
 import dev.postage.codec.json.JsonString;
@@ -48,7 +49,8 @@ final class DecodeCommand implements Command {
                     more = bytes.isPresent();
                     if (more) {
                         parser.over(bytes.get());
-                        out.println(coding.type().toJson(coding.type().parseOnly(parser)));
+                        JsonValue value = coding.type().toJson(coding.type().parseOnly(parser));
+                        TextOutput.print(out, value.toString());
                     }
                 } catch (CodecException e) {
                     out.println(error(e));

@@ -161,6 +161,17 @@ class CommandLineTest {
         assertThat(outcome.code()).isEqualTo(code);
     }
 
+    /** U+009B opens a terminal's control sequence, and the low byte of U+011B is that of the escape character. */
+    @Test
+    void escapesOnlyControlCharactersInTextBeyondLatin1() {
+        List<String> strings = List.of("a107e282acc29bc49b", "a102c49b");
+
+        assertThat(CommandLine.runLines(strings, "inspect", "--value", "--hex-lines")
+                        .out()
+                        .lines())
+                .containsExactly("type: string", "value: \u20ac\\u009b\u011b", "type: string", "value: \u011b");
+    }
+
     @Test
     void readsAFileAndHelps() throws Exception {
         Path file = Files.write(folder.resolve("message"), Vectors.hex("00537740"));
