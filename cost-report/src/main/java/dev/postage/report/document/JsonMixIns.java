@@ -204,9 +204,11 @@ final class JsonMixIns {
             String descriptor) {}
 
     private interface SourceLineShape {
+        @JsonProperty
         @OmittedIfEmpty
         List<String> callers();
 
+        @JsonProperty
         @OmittedIfEmpty
         List<String> callees();
     }
