@@ -10,6 +10,7 @@ import dev.postage.report.result.Result.Surplus;
 import dev.postage.report.result.Rows;
 import dev.postage.report.result.TestSuite;
 import dev.postage.report.result.Timing;
+import dev.postage.report.runs.Redaction;
 import dev.postage.report.verdict.ExitCode;
 import dev.postage.report.verdict.Report;
 import java.util.List;
@@ -37,6 +38,11 @@ public record ReportDocument(
 
     /** The version of a merged result with suites. Readers of version 1 would ignore the suites and their verdicts. */
     static final int SCHEMA_WITH_SUITES = 2;
+
+    public ReportDocument {
+        // an earlier release may have stored secrets in it
+        fingerprint = Redaction.entries(fingerprint);
+    }
 
     /** The document for judged scenarios. */
     public static ReportDocument of(Report report) {

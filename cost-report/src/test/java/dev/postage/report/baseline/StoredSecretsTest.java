@@ -7,6 +7,7 @@ import dev.postage.report.document.ReportDocument;
 import dev.postage.report.sample.SampleSuite;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,8 +53,10 @@ final class StoredSecretsTest {
     void aReportLosesThemWhenItIsRead() throws Exception {
         String json = Files.readString(RESOURCES.resolve("report/with-secrets.json"));
         assertThat(json).contains("madeup1", "madeup2");
-        assertThat(ReportDocument.of(ReportDocument.read(json).result()).json())
-                .contains("-Dcolour=***")
-                .doesNotContain("madeup");
+        ReportDocument read = ReportDocument.read(json);
+
+        assertThat(List.of(read.json(), ReportDocument.of(read.result()).json()))
+                .allSatisfy(
+                        written -> assertThat(written).contains("-Dcolour=***").doesNotContain("madeup"));
     }
 }
