@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param measured whether it was seen to grow by enough in that row; otherwise it is only the likeliest change
  * @param contributors the other changes that add to the growth, the largest first
- * @param others the remaining changes that may have a part in it
+ * @param others the changes that may have a part in it, which can repeat those above
  */
 record Attribution(CodeChange cause, boolean measured, List<CodeChange> contributors, List<CodeChange> others) {
     /** The same growth with a likelier cause. The present one remains a possibility. */

@@ -59,7 +59,7 @@ final class GrowthShares {
                 .flatMap(shares -> shares
                         .cause()
                         .map(cause -> new Attribution(
-                                cause, true, contributors(row, costs, cause, unmeasured), shares.without(cause)))
+                                cause, true, contributors(row, costs, cause, unmeasured), shares.changes()))
                         .stream())
                 .findFirst();
     }
@@ -135,11 +135,8 @@ final class GrowthShares {
         return callee.addedAtSameCalls(metric) * (sameGrowth ? 1 : Math.min(1, overlap / callee.instructions()));
     }
 
-    private List<CodeChange> without(CodeChange cause) {
-        return all.stream()
-                .map(ChangeCost::change)
-                .filter(change -> !change.equals(cause))
-                .toList();
+    private List<CodeChange> changes() {
+        return all.stream().map(ChangeCost::change).toList();
     }
 
     /** The unmeasured change is one if the unexplained part of the growth breaks the limit by itself. */

@@ -80,13 +80,12 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
 
     /**
      * The class files do not show every call, such as that of a stored factory. A method that has added just as many
-     * instructions, or most of the allocation and no more, has probably run inside the hot one.
+     * instructions, or no more allocation, may have run inside the hot one.
      */
     private boolean matchesGrowth(EditedMethod method) {
         double added = sample.growth(Metric.INSTRUCTIONS);
-        double part = growth(method);
         boolean allocates =
-                (metric == Metric.BLOCKS || metric == Metric.BYTES) && accounts(part) && part <= sample.growth(metric);
+                (metric == Metric.BLOCKS || metric == Metric.BYTES) && growth(method) <= sample.growth(metric);
         return sample.before(method.key()).calls() > 0
                 && (allocates
                         || 100 * Math.abs(sample.growth(method.key(), Metric.INSTRUCTIONS) - added)
@@ -181,8 +180,7 @@ record HotBlame(HotSample sample, MetricId metric, Edits edits, SuiteChanges cha
 
     /** Other arguments do not make an allocation new, but another condition on its line can let it run more often. */
     private boolean isOldAllocation(EditedMethod method, SourceSite site) {
-        return site.callee().endsWith("#<init>")
-                && method.changedLines().contains(site.line())
+        return method.changedLines().contains(site.line())
                 && !method.branchingLine().equals(Optional.of(site.line()))
                 && edits.alreadyAllocated(method, site.callee().replace("#<init>", ""));
     }

@@ -38,7 +38,7 @@ public record ComparedWork(MethodWorkload work, MethodKey method) {
      * other input, or a regression.
      */
     public boolean mayHaveGrown() {
-        if (!isTooSmall() || coversBase()) {
+        if (coversBase()) {
             return false;
         }
         MetricDiff all = instructions(work.allBefore().get(method), today());

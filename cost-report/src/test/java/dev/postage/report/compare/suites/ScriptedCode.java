@@ -100,6 +100,10 @@ record ScriptedCode(Set<String> changes) {
             return type.toByteArray();
         }
         MethodVisitor method = type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "runs", "()V", null, null);
+        if (test.is("expected")) {
+            method.visitAnnotation("Lorg/junit/Test;", true)
+                    .visit("expected", Type.getType(IllegalStateException.class));
+        }
         String constant = test.name() + (test.is("edited") || test.is("recompiled"));
         if (test.is("inlines")) {
             String file = test.is("beside-edit") ? "Edited.kt" : test.sourceFile();

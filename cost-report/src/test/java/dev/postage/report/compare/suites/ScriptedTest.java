@@ -41,7 +41,8 @@ import java.util.stream.Stream;
  *   <li>{@code once=N}: further one-time work; {@code runs=N}: how often it runs; {@code peak=N}: its costliest run
  *   <li>{@code edited}; {@code recompiled}, with the same source; {@code nested}, in the class {@code A$Inner}
  *   <li>{@code fails}, {@code hangs}, {@code skipped}, {@code retried}, {@code lost}, {@code overflows}: how it ends
- *   <li>{@code throws}: it ends with an exception, but the build reports no failure
+ *   <li>{@code throws}: it ends with an exception, but the build reports no failure;
+ *       {@code expected}: its annotation asks for that
  *   <li>{@code uncounted}: its JVM cannot count {@code Cart}; {@code exact}: its JVM counts in another unit
  *   <li>{@code waitless}: its JVM does not count waits; {@code jvms=N}: so many JVMs have the same counts
  *   <li>{@code mocks=N}: further instructions in scaffolding; {@code whole}: its JVM does not keep that apart
@@ -87,7 +88,8 @@ record ScriptedTest(String name, Map<String, Long> words) {
                     + "|own|json-(api|bind)|objects|bytes|once|runs|peak|edited|recompiled|nested|fails|hangs|skipped|retried|lost"
                     + "|overflows|uncounted|exact|mocks|whole|incidental|turns|locks|shared|mock.calls"
                     + "|thrown|frames|random|clock|inlines|beside-edit|mockito"
-                    + "|endpoint|direct|untotalled|unmetered|arguments|loop|lambda|throughout|waitless|jvms|async|throws|movable|removed)");
+                    + "|endpoint|direct|untotalled|unmetered|arguments|loop|lambda|throughout|waitless|jvms|async|throws|movable|removed"
+                    + "|expected)");
 
     /** Semicolons separate the tests. */
     static List<ScriptedTest> parseAll(String run) {

@@ -7,6 +7,7 @@ import dev.postage.report.cost.methods.MethodWorkload;
 import dev.postage.report.runs.MethodKey;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +35,14 @@ final class ComparedWorkTest {
 
         assertThat(work.isMostOfBothSides()).as(story).isEqualTo(most);
         assertThat(work.isTooSmall()).as(story).isEqualTo(tooSmall);
+    }
+
+    @Test
+    void aMethodThatNoTestCallsAnyMoreHasNotGrown() {
+        MethodWorkload deleted =
+                new MethodWorkload(MethodWorkload.TESTS, costs(""), costs(""), costs(""), costs("1x9000"), Set.of());
+
+        assertThat(new ComparedWork(deleted, PAGE).mayHaveGrown()).isFalse();
     }
 
     private static Map<MethodKey, MethodCost> costs(String cost) {

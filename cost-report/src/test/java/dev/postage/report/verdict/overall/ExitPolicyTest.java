@@ -38,6 +38,28 @@ final class ExitPolicyTest {
         assertThat(policy(gaps, Set.of()).applying()).containsExactly("skipped benchmarks");
     }
 
+    @Test
+    void theOtherModulesMustCheckTheWholeChangeIfOneIsMissing() {
+        Gaps complete = new Gaps(List.of(), List.of(), List.of(), /* everything= */ false);
+        Gaps lacking = new Gaps(List.of("app"), List.of(), List.of(), /* everything= */ false);
+
+        assertThat(policy(complete, Set.of()).requiresAllChanges()).isFalse();
+        assertThat(policy(lacking, Set.of()).requiresAllChanges()).isTrue();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            the user asks for it,           true,  false, false
+            a method has grown unexplained, false, true,  false
+            a hot method was not checked,   false, false, true
+            """)
+    void everyChangeMustBeCheckedIf(String story, boolean asked, boolean grown, boolean hot) {
+        Gaps none = new Gaps(List.of(), List.of(), List.of(), /* everything= */ false);
+        ExitPolicy policy = new ExitPolicy(asked, none, Set.of(), new ExitPolicy.UncheckedCode(Set.of(), grown, hot));
+
+        assertThat(policy.requiresAllChanges()).as(story).isTrue();
+    }
+
     private static ExitPolicy withMissingTest(boolean otherLibraries) {
         MissingTests missing = new MissingTests(
                 List.of("CartTest"), /* mayHaveRunChange= */ false, Optional.empty(), Optional.empty());

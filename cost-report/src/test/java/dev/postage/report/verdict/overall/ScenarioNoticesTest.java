@@ -20,6 +20,7 @@ import dev.postage.report.verdict.Judge;
 import dev.postage.report.verdict.Judged;
 import dev.postage.report.verdict.Judging;
 import dev.postage.report.verdict.LargeGrowth;
+import dev.postage.report.verdict.LimitCheck;
 import dev.postage.report.verdict.LimitException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,20 @@ final class ScenarioNoticesTest {
                 cost(inRow(row, shop(START)).metric(metric, 9)));
 
         assertThat(notices(judged)).isEqualTo(notice ? "MESSAGE " + metric : "");
+    }
+
+    @Test
+    void aLimitThatCannotBeDecidedDoesNotReplaceTheNotice() throws Exception {
+        Judged held =
+                judge(shop(START).metric("exceptions", 1), shop(START).metric("exceptions", 4), "exceptions<=+300%");
+        List<LimitCheck> undecided = held.checks().stream()
+                .map(check -> check.hasDefaultLimit() ? check : check.withOutcome(LimitCheck.Outcome.UNCHECKED))
+                .toList();
+        Judged judged =
+                new Judged(held.cost(), held.baseline(), held.build(), undecided, held.replaced(), held.verdict());
+
+        assertThat(notices(held)).isEmpty();
+        assertThat(notices(judged)).isEqualTo("MESSAGE exceptions");
     }
 
     @Test

@@ -23,6 +23,7 @@ final class ShardPolicyTest {
         "COUNTED INCOMPLETE, FAILING, true, true",
         "COUNTED INCOMPLETE, COUNTED, true, false",
         "FAILING, COUNTED_AT_BASE, true, true",
+        "UNCOUNTABLE, UNCOUNTABLE, true, true",
         "FAILING_AT_BASE, COUNTED, true, true",
         "COUNTED INCOMPLETE, COUNTED INCOMPLETE, true, true",
         "LOST INCOMPLETE COUNTED_AT_BASE, LOST INCOMPLETE COUNTED_AT_BASE, true, true",
