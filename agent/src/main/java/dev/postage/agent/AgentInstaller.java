@@ -106,7 +106,7 @@ final class AgentInstaller {
 
     private AgentInstaller() {}
 
-    static void start(AgentOptions options, Instrumentation instrumentation)
+    static void start(AgentOptions options, Instrumentation instrumentation, AgentClassGuard guard)
             throws ReflectiveOperationException, IOException {
         PostageTree.on = options.tree();
         PostagePathTracker.startsAtPoints = options.apart() && !options.treeOfBackground();
@@ -158,7 +158,8 @@ final class AgentInstaller {
                 options.retained(),
                 options.dumps(),
                 countsCalls ? 0 : options.expected(),
-                List.of(BootClasses.names()));
+                List.of(BootClasses.names()),
+                guard);
 
         boolean splitsRows = options.requests() && options.apart() && !options.pinned();
         WatchedCode watched = new WatchedCode(splitsRows, options.own());

@@ -50,7 +50,7 @@ public final class AgentStart {
             if (options.pinned() && !OtherAgents.anyIn(VM.getRuntimeArguments())) {
                 own.startsAlone();
             }
-            AgentInstaller.start(options, instrumentation);
+            AgentInstaller.start(options, instrumentation, own);
             return null;
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             return "could not start: " + e;

@@ -8,6 +8,7 @@ import dev.postage.agent.counts.LiveMemory;
 import dev.postage.agent.library.Literals;
 import dev.postage.agent.library.TestHarness;
 import java.io.IOException;
+import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
@@ -28,6 +29,7 @@ public final class LiveMemoryRecorder {
 
     private final Instrumentation vm;
     private final List<String> bootClasses;
+    private final ClassFileTransformer guard;
     private final long lastDelivery;
     private final boolean harness;
 
@@ -57,15 +59,22 @@ public final class LiveMemoryRecorder {
      * @param dumps the folder for a heap dump of each measurement: {@code 1.hprof}, {@code 2.hprof} and so on
      * @param lastDelivery the number of planned deliveries; 0 if there is no delivery point
      * @param bootClasses the simple names of the boot classes
+     * @param guard the agent's transformer that the boot classes do not lead to. Its memory depends on the class cache
      */
     public LiveMemoryRecorder(
-            Instrumentation vm, boolean on, Optional<Path> dumps, long lastDelivery, List<String> bootClasses) {
+            Instrumentation vm,
+            boolean on,
+            Optional<Path> dumps,
+            long lastDelivery,
+            List<String> bootClasses,
+            ClassFileTransformer guard) {
         this.vm = vm;
         this.on = on;
         this.dumps = dumps;
         this.due = on;
         this.lastDelivery = lastDelivery;
         this.bootClasses = List.copyOf(bootClasses);
+        this.guard = guard;
         this.harness = System.getProperty(Literals.copy("sun.java.command"), "").startsWith(TestHarness.MAIN_CLASS);
         if (!on) {
             OwnConstants.discard();
@@ -166,7 +175,7 @@ public final class LiveMemoryRecorder {
     }
 
     private Optional<HeapSample> attempt(List<?> copies) throws ReflectiveOperationException {
-        HeapSample taken = new HeapSample(vm, roots(), List.of(literals, copies), sentinel.refersTo(null));
+        HeapSample taken = new HeapSample(vm, roots(), List.of(literals, copies, guard), sentinel.refersTo(null));
         return taken.isConsistent() ? Optional.of(taken) : Optional.empty();
     }
 
