@@ -10,6 +10,7 @@ import dev.postage.agent.boot.PostageHandlers;
 import dev.postage.agent.boot.PostageHotSlots;
 import dev.postage.agent.boot.PostageInside;
 import dev.postage.agent.boot.PostageJdkHooks;
+import dev.postage.agent.boot.PostageLaps;
 import dev.postage.agent.boot.PostageLongTests;
 import dev.postage.agent.boot.PostageMethodCosts;
 import dev.postage.agent.boot.PostagePathTracker;
@@ -38,6 +39,7 @@ import dev.postage.agent.collect.process.Fingerprint;
 import dev.postage.agent.collect.process.VmLayout;
 import dev.postage.agent.collect.snapshot.SnapshotRecorder;
 import dev.postage.agent.collect.snapshot.TaskWait;
+import dev.postage.agent.determinism.ClassLoadingLocks;
 import dev.postage.agent.determinism.ConstantPatcher;
 import dev.postage.agent.determinism.ContentionClasses;
 import dev.postage.agent.heap.LiveMemoryRecorder;
@@ -110,7 +112,7 @@ final class AgentInstaller {
             throws ReflectiveOperationException, IOException {
         PostageTree.on = options.tree();
         PostagePathTracker.startsAtPoints = options.apart() && !options.treeOfBackground();
-        PostagePathTracker.keepsLoops = options.treeOfBackground();
+        PostagePathTracker.keepsLoops = options.treeOfBackground() || options.laps() > 0;
         PostageTree.warmUp = options.warmUp();
         // without a delivery point, the planned messages are taken for calls of the inside methods
         boolean countsCalls =
@@ -262,6 +264,7 @@ final class AgentInstaller {
                 new SharedJvm(instrumentation, deliveries, marks, exit, cache)));
         if (options.pinned()) {
             ContentionClasses.initialise();
+            ClassLoadingLocks.enlarge();
             InstrumentedClassCache.warmUp(AgentClassGuard.file());
         }
         if (!jacoco.isEmpty()) {
@@ -302,6 +305,7 @@ final class AgentInstaller {
             PostageClock.begin();
         }
         FixedDateGuard.begin(options);
+        PostageLaps.markAfter(options.laps() / 2, options.lastMarkedLap());
         PostageThreads.begin(threads, allocated.of(threads));
         snapshots.begin(exit);
     }

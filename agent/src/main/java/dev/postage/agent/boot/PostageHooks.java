@@ -23,6 +23,9 @@ public abstract class PostageHooks {
      */
     protected abstract void mark(int kind, long delivery);
 
+    /** Takes the first or the last snapshot of {@link PostageLaps}, after this lap. */
+    protected abstract void markLap(boolean first, long lap);
+
     /** A call of the {@code inside} methods has ended that may be the last, in a run without a delivery point. */
     protected abstract void lastCallEnded();
 

@@ -14,6 +14,7 @@ import dev.postage.agent.instrument.plan.MeteredClass;
 import dev.postage.agent.instrument.plan.MethodPlan;
 import dev.postage.agent.instrument.rewrite.BenchmarkStubVisitor;
 import dev.postage.agent.instrument.rewrite.CountingMethodVisitor;
+import dev.postage.agent.instrument.rewrite.LapVisitor;
 import dev.postage.agent.instrument.rewrite.MainLocalsVisitor;
 import dev.postage.agent.instrument.rewrite.MutingMethodVisitor;
 import dev.postage.agent.instrument.scan.Intrinsics;
@@ -96,8 +97,8 @@ final class ClassRewriter extends ClassVisitor {
             }
             MetricEmitter[] probes = fallback.probes(name, descriptor) ? scan.probes() : new MetricEmitter[0];
             probes = withRepeats(probes, plan);
-            return MainLocalsVisitor.around(
-                    byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan), written, plan);
+            MethodVisitor counting = byLine(new CountingMethodVisitor(written, plan, metrics, probes), plan);
+            return MainLocalsVisitor.around(LapVisitor.around(counting, written, plan, scan.context()), written, plan);
         }
         if (body == Intrinsics.Body.MUTED) {
             return new MutingMethodVisitor(next, CounterCalls.COUNTERS);

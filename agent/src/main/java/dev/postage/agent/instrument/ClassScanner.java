@@ -9,6 +9,7 @@ import dev.postage.agent.instrument.plan.ClassContext;
 import dev.postage.agent.instrument.plan.CounterLayout;
 import dev.postage.agent.instrument.plan.CountingUnit;
 import dev.postage.agent.instrument.plan.DeliveryPoints;
+import dev.postage.agent.instrument.rewrite.MainLocalsVisitor;
 import dev.postage.agent.instrument.scan.Intrinsics;
 import dev.postage.agent.instrument.scan.MethodFacts;
 import dev.postage.agent.instrument.scan.MethodScanner;
@@ -98,6 +99,9 @@ final class ClassScanner extends ClassVisitor {
             int access, String name, String descriptor, String signature, String[] exceptions) {
         if (!hasCode(access)) {
             return null;
+        }
+        if (MainLocalsVisitor.isMain(name, descriptor)) {
+            context.foundMain();
         }
         MethodFacts found = new MethodFacts();
         facts.add(found);

@@ -23,7 +23,7 @@ final class OptionParser {
     private static final String VALID =
             "valid keys are out (required), delivery, test, apart, requests, own, snapshots, inside, "
                     + "expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
-                    + "scaffolding, warmup, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
+                    + "scaffolding, warmup, laps, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
                     + "unmetered, progress, contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
@@ -52,6 +52,7 @@ final class OptionParser {
     private final List<String> own = new ArrayList<>();
     private final List<String> scaffolding = new ArrayList<>();
     private long warmUp;
+    private long laps;
     private boolean held;
     private Optional<Set<String>> methods = Optional.empty();
     private boolean methodsGiven;
@@ -125,6 +126,7 @@ final class OptionParser {
             case "methods" -> setMethods(key, value);
             case "scaffolding" -> scaffolding.add(value);
             case "warmup" -> warmUp = OptionValues.number(key, value);
+            case "laps" -> laps = OptionValues.number(key, value);
             case "timeouts" -> longTimeouts = OptionValues.choice(key, value, "long", "usual");
             case "seeds" -> fixedSeeds = OptionValues.choice(key, value, "fixed", "usual");
             case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
@@ -186,7 +188,7 @@ final class OptionParser {
                 timed,
                 separately,
                 List.copyOf(tests),
-                treeOfDeliveries,
+                treeOfDeliveries || (tree && laps > 0),
                 treeOfBackground,
                 realDate,
                 contacts,
@@ -197,7 +199,8 @@ final class OptionParser {
                 retained,
                 dumps,
                 List.copyOf(lines),
-                warmUp,
+                tree && laps > 0 ? laps / 2 : warmUp,
+                laps,
                 held,
                 startupJar,
                 tracked,

@@ -105,6 +105,16 @@ public final class AgentHooks extends PostageHooks {
     }
 
     @Override
+    protected void markLap(boolean first, long lap) {
+        try {
+            marks.markLap(first, lap);
+        } catch (RuntimeException | Error e) {
+            // the counts are complete without these snapshots, which only save runs
+            marks.forgetLaps();
+        }
+    }
+
+    @Override
     protected void lastCallEnded() {
         points.awaitIdle(true);
         memory.afterCall();

@@ -1,14 +1,16 @@
 package dev.postage.report.cost;
 
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Laps;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Lets three runs without a delivery point confirm each other. A disturbance hits one JVM, so it can't leave a method's counts on a
- * straight line through all three.
+ * straight line through all three. Libraries warm up during their first messages, so the {@link Laps} of the largest run can stand in for the run of one.
  */
 public final class Proportionality {
     /** How many runs are compared. */
@@ -26,7 +28,7 @@ public final class Proportionality {
 
     /**
      * Whether the runs make control runs unnecessary: every method costs the same in the last two, or adds as much per message between
-     * them as between the two before. That must hold for all metrics, because only control runs would show how much one varies.
+     * them as between the two before, or as in a lap of the largest. That must hold for all metrics, because only control runs would show how much one varies.
      *
      * @param runs two or more, ascending
      */
@@ -43,9 +45,13 @@ public final class Proportionality {
     private boolean holdsFor(MethodKey method) {
         Counts earlier = counts(lower, method).minus(counts(first, method));
         Counts later = counts(upper, method).minus(counts(lower, method));
-        return later.equals(Counts.ZERO)
-                || earlier.map(value -> value * (upper.n() - lower.n()))
-                        .equals(later.map(value -> value * (lower.n() - first.n())));
+        long messages = upper.n() - lower.n();
+        if (later.equals(Counts.ZERO)
+                || earlier.map(value -> value * messages).equals(later.map(value -> value * (lower.n() - first.n())))) {
+            return true;
+        }
+        Optional<Laps> laps = upper.activity().laps();
+        return laps.isPresent() && laps.get().match(method, later, messages);
     }
 
     private static Counts counts(Run run, MethodKey method) {

@@ -18,6 +18,7 @@ import dev.postage.report.launch.LaunchException;
 import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Laps;
 import dev.postage.report.runs.MethodEntries;
 import dev.postage.report.runs.Operations;
 import dev.postage.report.runs.OwnCode;
@@ -27,11 +28,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Measures a steady cost again, by source line. With a delivery point that takes one JVM, whose earlier messages are a warm-up.
- * Without one it takes the difference of two. Expensive messages get an {@link Extrapolation}.
+ * Measures a steady cost again, by source line. That takes one JVM, whose earlier messages are a warm-up, if the program has a delivery
+ * point or the agent finds its message loop. Otherwise it takes the difference of two. Expensive messages get an {@link Extrapolation}.
  *
  * @param runs counts by call path
  * @param owners the rules that attribute classes to owners
@@ -148,7 +150,22 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
         }
         long larger =
                 messages == cost.figures().messages() ? cost.runs().upper().n() : 2 * deliveries;
+        Optional<Laps> laps = cost.runs().upper().activity().laps();
+        boolean foundLoop = laps.isPresent()
+                && laps.get().resemble(cost.figures().steady(), cost.figures().messages());
+        if (foundLoop && cost.repeatable() && larger == 2 * deliveries) {
+            Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, deliveries));
+            CallTree tree = afterWarmUp(run);
+            if (whole.isMatchedBy(tree.total(), cost.metrics())) {
+                watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
+                return tree;
+            }
+        }
         return difference(larger - deliveries, larger, classes);
+    }
+
+    private static CallTree afterWarmUp(Run run) {
+        return priced(run, run.activity().paths().betweenMarks(false).without(CallPaths.LIMIT_REACHED));
     }
 
     private CallTree difference(long smaller, long larger, List<String> classes)
@@ -161,7 +178,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
         if (runs.plan().hasDeliveryPoint()) {
             Run run = runs.runByLine(larger, classes, smaller);
             watched.addAll(RepeatedCall.in(run.fingerprint().entries()));
-            return priced(run, run.activity().paths().measured(false).without(CallPaths.LIMIT_REACHED));
+            return afterWarmUp(run);
         }
         CallTree fewer = runs.runByLine(smaller, classes, 0).activity().paths().measured(false);
         Run run = runs.runByLine(larger, classes, 0);

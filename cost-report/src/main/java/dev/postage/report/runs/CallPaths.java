@@ -44,9 +44,19 @@ public final class CallPaths {
      * @param byThread whether each path starts with the name of its thread, with <code>#</code> in place of numbers
      */
     public CallTree measured(boolean byThread) {
-        BiFunction<PathCounts, Integer, Counts> duringDeliveries =
-                (paths, path) -> at(paths, path, Mark.Kind.LAST_END).minus(at(paths, path, Mark.Kind.FIRST_BEGIN));
-        return window ? tree(threads, byThread, duringDeliveries) : whole(byThread);
+        return window ? betweenMarks(byThread) : whole(byThread);
+    }
+
+    /**
+     * The call tree of the deliveries or, if there is no delivery point, of the run's {@link Laps}. Empty if it has neither.
+     *
+     * @param byThread as in {@link #measured}
+     */
+    public CallTree betweenMarks(boolean byThread) {
+        return tree(
+                threads,
+                byThread,
+                (paths, path) -> at(paths, path, Mark.Kind.LAST_END).minus(at(paths, path, Mark.Kind.FIRST_BEGIN)));
     }
 
     /**

@@ -75,7 +75,12 @@ public record Run(
         DeliveryWindow start =
                 new DeliveryWindow(tally, beginnings().headMap(delivery), Optional.empty(), Optional.empty());
         ThreadActivity known = new ThreadActivity(
-                activity.totals(), activity.paths(), activity.handovers(), UncountedMethods.NONE, Peers.NONE);
+                activity.totals(),
+                activity.paths(),
+                activity.handovers(),
+                UncountedMethods.NONE,
+                Peers.NONE,
+                Optional.empty());
         return Optional.of(new Run(delivery, tally, Optional.of(start), known, scope, Optional.empty()));
     }
 

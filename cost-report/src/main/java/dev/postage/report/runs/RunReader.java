@@ -105,10 +105,27 @@ final class RunReader {
                 paths(whole, window),
                 handovers(exit, window.isPresent()),
                 UncountedMethods.of(counts, exit, filter),
-                peers);
+                peers,
+                laps());
         Fingerprint fingerprint = new Fingerprint(counts.fingerprint()).with(peers.observations());
         RunScope scope = new RunScope(fingerprint, coverage(), decoder.labels(), uncountedMetrics(), work);
         return new Run(n, whole, window, activity, scope, counts.live());
+    }
+
+    private Optional<Laps> laps() {
+        List<Snapshot> all = counts.snapshots();
+        if (counts.deliveries() > 0 || all.size() != 3) {
+            return Optional.empty();
+        }
+        Snapshot begin = all.get(0);
+        Snapshot end = all.get(1);
+        try {
+            return Optional.of(
+                    new Laps(end.mark().delivery() - begin.mark().delivery() + 1, snapshots.window(begin, end)));
+        } catch (RunException e) {
+            // other threads went on while the counters were copied, which does not affect the counts of the whole run
+            return Optional.empty();
+        }
     }
 
     private SortedMap<Long, Handovers> handovers(Snapshot exit, boolean marked) {

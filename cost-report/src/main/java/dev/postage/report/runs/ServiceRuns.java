@@ -133,7 +133,12 @@ public record ServiceRuns(ServiceSnapshot cold, List<LoadRound> rounds) {
             threads.put(TIMERS, new ThreadTotals(timers, OptionalLong.empty(), true));
         }
         ThreadActivity activity = new ThreadActivity(
-                threads, process.activity().paths(), new TreeMap<>(), UncountedMethods.NONE, Peers.ofTotal(n, waited));
+                threads,
+                process.activity().paths(),
+                new TreeMap<>(),
+                UncountedMethods.NONE,
+                Peers.ofTotal(n, waited),
+                Optional.empty());
         RunScope scope = process.scope().with(row.entries(), UncountedRuns.coverage(row, rounds));
         Optional<LiveMemory> live = row.isTotal() ? process.live() : Optional.empty();
         return new Run(n, tally, Optional.empty(), activity, scope, live);

@@ -2,6 +2,7 @@ package dev.postage.report.runs;
 
 import dev.postage.agent.counts.Handovers;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,13 +14,15 @@ import java.util.TreeMap;
  * @param handovers work handed to other threads and not followed, by the number of deliveries that had ended
  * @param elsewhere the methods of the threads that are not selected, over the whole run
  * @param peers the measured time that the selected threads waited for peers
+ * @param laps empty with a delivery point, and if the agent found no loop
  */
 public record ThreadActivity(
         SortedMap<String, ThreadTotals> totals,
         CallPaths paths,
         SortedMap<Long, Handovers> handovers,
         UncountedMethods elsewhere,
-        Peers peers) {
+        Peers peers,
+        Optional<Laps> laps) {
 
     public ThreadActivity {
         totals = Collections.unmodifiableSortedMap(new TreeMap<>(totals));

@@ -3,6 +3,10 @@ package dev.postage.report.cost;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.postage.agent.counts.Mark;
+import dev.postage.agent.counts.Snapshot;
+import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Laps;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.RunException;
 import dev.postage.report.runs.RunSet;
@@ -40,6 +44,36 @@ final class ProportionalityTest {
     }
 
     @Test
+    void theLapsOfTheLargestRunStandInForARunThatHadNotWarmedUp() throws RunException {
+        assertThat(Proportionality.holds(List.of(run(1, -9, 0), run(20, 0, 0), run(40, 0, 0))))
+                .isFalse();
+        assertThat(Proportionality.holds(List.of(run(1, -9, 0), run(20, 0, 0), withLaps(10, 0, 0))))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "the smaller run was disturbed, 1, 10, 0, 0",
+        "the larger one was during the laps, 0, 10, 1, 1",
+        "the larger one was elsewhere, 0, 10, 0, 1",
+        "a message takes two laps, 0, 5, 0, 0"
+    })
+    void lapsThatDoNotMatchCallForControlRuns(String why, long inLower, long messages, long inLaps, long inUpper)
+            throws RunException {
+        List<Run> runs = List.of(run(1, -9, 0), run(20, inLower, 0), withLaps(messages, inLaps, inUpper));
+
+        assertThat(Proportionality.holds(runs)).as(why).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 0, true", "10, 10, true", "10, 20, false", "5, 0, false"})
+    void lapsResembleMessagesOfAboutTheirCost(long messages, long inLaps, boolean resemble) throws RunException {
+        Laps laps = withLaps(messages, inLaps, inLaps).activity().laps().orElseThrow();
+
+        assertThat(laps.resemble(new Counts(17 * 20, 20, 640), 20)).isEqualTo(resemble);
+    }
+
+    @Test
     void twoRunsConfirmNothing() throws RunException {
         assertThat(Proportionality.holds(List.of(run(20, 0, 0), run(40, 0, 0)))).isFalse();
     }
@@ -52,9 +86,22 @@ final class ProportionalityTest {
     }
 
     private static Run run(long messages, long moreInHandler, long moreInParser) throws RunException {
-        SampleProgram program = handler(moreInHandler)
-                .method("java.lang.Integer", "parseInt", "()V", counts(30 + moreInParser, 0, 0), counts(0, 0, 0));
+        SampleProgram program = program(moreInHandler, moreInParser);
         return Run.whole(messages, program.countsWithoutDeliveryPoint(messages), ThreadFilter.standard());
+    }
+
+    private static SampleProgram program(long moreInHandler, long moreInParser) {
+        return handler(moreInHandler)
+                .method("java.lang.Integer", "parseInt", "()V", counts(30 + moreInParser, 0, 0), counts(0, 0, 0));
+    }
+
+    /** A run of 40 messages, with marks around ten laps in which it handles so many of them. */
+    private static Run withLaps(long messages, long moreInLaps, long moreAtExit) throws RunException {
+        List<Snapshot> snapshots = List.of(
+                program(0, 0).snapshot(new Mark(Mark.Kind.FIRST_BEGIN, 21), 20),
+                program(moreInLaps, 0).snapshot(new Mark(Mark.Kind.LAST_END, 30), 20 + messages),
+                program(moreAtExit, 0).snapshot(new Mark(Mark.Kind.EXIT, 0), 40));
+        return Run.whole(40, program(0, 0).raw(0, snapshots), ThreadFilter.standard());
     }
 
     private static Run waiting(long messages, long waits) throws RunException {

@@ -21,6 +21,8 @@ public final class SnapshotRecorder {
     private final AllocatedBytes allocated;
     private final List<CounterSnapshot> kept = new ArrayList<>();
     private final CounterSnapshot last = new CounterSnapshot();
+    private final CounterSnapshot firstLap = new CounterSnapshot();
+    private final CounterSnapshot lastLap = new CounterSnapshot();
     public final EndedThreads ended = new EndedThreads();
     private Optional<RequestThreads> requests = Optional.empty();
     private boolean rowsAsThreads;
@@ -79,6 +81,26 @@ public final class SnapshotRecorder {
         }
     }
 
+    /**
+     * Takes a snapshot after a lap of what may be the message loop. A first one replaces both earlier ones.
+     *
+     * @param lap counted from 1
+     */
+    public synchronized void markLap(boolean first, long lap) {
+        if (first) {
+            forgetLaps();
+            take(firstLap, new Mark(Mark.Kind.FIRST_BEGIN, lap + 1));
+        } else if (firstLap.mark != null) {
+            take(lastLap, new Mark(Mark.Kind.LAST_END, lap));
+        }
+    }
+
+    /** Drops the snapshots of laps. */
+    public synchronized void forgetLaps() {
+        firstLap.mark = null;
+        lastLap.mark = null;
+    }
+
     /** Makes snapshots include the work of requests; to be called before counting begins. */
     public synchronized RequestThreads withRequests(boolean asThreads) {
         rowsAsThreads = asThreads;
@@ -115,11 +137,18 @@ public final class SnapshotRecorder {
         ended.add(state, allocated);
     }
 
-    /** All snapshots in chronological order, ending with that of the last delivery and a new one for the exit. */
+    /**
+     * All snapshots in chronological order, ending with that of the last delivery and a new one for the exit. If there was no
+     * delivery, those of the laps take their place.
+     */
     public synchronized List<CounterSnapshot> finish() {
         List<CounterSnapshot> copies = new ArrayList<>(kept);
         if (last.mark != null) {
             copies.add(last);
+        }
+        if (copies.isEmpty() && lastLap.mark != null) {
+            copies.add(firstLap);
+            copies.add(lastLap);
         }
         CounterSnapshot end = new CounterSnapshot();
         take(end, new Mark(Mark.Kind.EXIT, 0));

@@ -39,6 +39,8 @@ public final class ClassContext {
     private Set<String> annotations = Set.of();
     private boolean framesLacking;
     private boolean candidates;
+    private boolean hasMain;
+    private int lapCandidates;
 
     public ClassContext(
             String className,
@@ -132,6 +134,21 @@ public final class ClassContext {
     /** Notes that the class has an intrinsic candidate. */
     public void hasCandidates() {
         candidates = true;
+    }
+
+    /** Notes that the class has a method that can start a program. */
+    public void foundMain() {
+        hasMain = true;
+    }
+
+    /** Whether it has one. */
+    public boolean hasMain() {
+        return hasMain;
+    }
+
+    /** Numbers a method or loop whose laps are counted. The numbers depend on the class alone, so that it can be cached. */
+    public int nextLapCandidate() {
+        return (className.hashCode() + lapCandidates++) & Short.MAX_VALUE;
     }
 
     public SlotAllocator sites() {

@@ -29,10 +29,14 @@ public final class MainLocalsVisitor extends MethodVisitor {
 
     /** Returns {@code counting}, wrapped if the method is one that can start a program. */
     public static MethodVisitor around(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan) {
-        boolean isMain = plan.name().equals("main")
-                && (plan.descriptor().equals("([Ljava/lang/String;)V")
-                        || plan.descriptor().equals("()V"));
-        return isMain && plan.framed() ? new MainLocalsVisitor(counting, uncounted, plan.facts().maxLocals) : counting;
+        return isMain(plan.name(), plan.descriptor()) && plan.framed()
+                ? new MainLocalsVisitor(counting, uncounted, plan.facts().maxLocals)
+                : counting;
+    }
+
+    /** Whether a method can start a program. */
+    public static boolean isMain(String name, String descriptor) {
+        return name.equals("main") && (descriptor.equals("([Ljava/lang/String;)V") || descriptor.equals("()V"));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.postage.report.code.classpath.JavaArguments;
 import dev.postage.report.launch.AgentOptions;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.ScenarioPlan;
+import dev.postage.report.runs.ThreadFilter;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +30,9 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
         if (plan.hasDeliveryPoint() || !plan.rules().inside().isEmpty()) {
             options.add("expect=" + deliveries);
         }
+        if (!agent.byPath() && wantsLaps(plan)) {
+            options.add("laps=" + deliveries);
+        }
         plan.rules().inside().forEach(method -> options.add("inside=" + method));
         plan.rules().excluded().forEach(pattern -> options.add("exclude=" + pattern));
         plan.rules().metrics().forEach(label -> options.add("metrics=" + label));
@@ -52,5 +56,11 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
             options.add("jdk=" + jdk.instrumented());
         }
         return JavaArguments.agentFlag(agent.jar(), options);
+    }
+
+    /** A snapshot fixes the names of the threads, which would change what a pattern selects if one is renamed later. */
+    private static boolean wantsLaps(ScenarioPlan plan) {
+        ThreadFilter threads = plan.rules().threads();
+        return !plan.hasDeliveryPoint() && !plan.isService() && (threads.isStandard() || threads.isByDeliveries());
     }
 }

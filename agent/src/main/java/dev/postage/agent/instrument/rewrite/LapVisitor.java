@@ -1,0 +1,69 @@
+package dev.postage.agent.instrument.rewrite;
+
+import dev.postage.agent.instrument.classfile.OffsetIntMap;
+import dev.postage.agent.instrument.classfile.OffsetReader;
+import dev.postage.agent.instrument.plan.ClassContext;
+import dev.postage.agent.instrument.plan.CounterCalls;
+import dev.postage.agent.instrument.plan.MethodPlan;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+
+/** Reports each call of a method to {@code PostageLaps}, and each round of those of its loops that call something. */
+public final class LapVisitor extends MethodVisitor {
+    private static final String LAPS = "dev/postage/agent/boot/PostageLaps";
+
+    private final MethodVisitor uncounted;
+    private final MethodPlan plan;
+    private final ClassContext context;
+
+    /** The numbers of the loops whose heads have been visited, by offset. */
+    private final OffsetIntMap loops = new OffsetIntMap();
+
+    private LapVisitor(MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
+        super(Opcodes.ASM9, counting);
+        this.uncounted = uncounted;
+        this.plan = plan;
+        this.context = context;
+    }
+
+    /**
+     * Returns {@code counting}, wrapped if the class can start a program. Only the JVMs of users have buffers, and they need no laps.
+     *
+     * @param uncounted the visitor that {@code counting} writes to
+     */
+    public static MethodVisitor around(
+            MethodVisitor counting, MethodVisitor uncounted, MethodPlan plan, ClassContext context) {
+        return context.hasMain() && !plan.buffered() ? new LapVisitor(counting, uncounted, plan, context) : counting;
+    }
+
+    @Override
+    public void visitCode() {
+        super.visitCode();
+        report(context.nextLapCandidate());
+    }
+
+    @Override
+    public void visitLabel(Label label) {
+        int offset = OffsetReader.offsetOf(label);
+        if (plan.facts().callingLoops.contains(offset)) {
+            loops.put(offset, context.nextLapCandidate());
+        }
+        super.visitLabel(label);
+    }
+
+    @Override
+    public void visitJumpInsn(int opcode, Label label) {
+        int offset = OffsetReader.offsetOf(label);
+        if (loops.has(offset)) {
+            report(loops.get(offset));
+        }
+        super.visitJumpInsn(opcode, label);
+    }
+
+    /** Stack: unchanged. */
+    private void report(int candidate) {
+        CounterCalls.push(uncounted, candidate);
+        CounterCalls.call(uncounted, LAPS, "lap", "(I)V");
+    }
+}
