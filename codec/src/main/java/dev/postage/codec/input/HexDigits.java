@@ -45,8 +45,7 @@ public final class HexDigits {
 
     /** The bytes of a text that is one or more pairs of digits and nothing else; empty for any other text. */
     static Optional<byte[]> ofPairs(String text) {
-        // an array is read much faster than a string until the optimising compiler runs, which the command line's never
-        // does
+        // without the optimising compiler, as in the command line, an array is read much faster than a string
         byte[] digits = text.getBytes(StandardCharsets.ISO_8859_1);
         if (digits.length == 0 || digits.length % 2 != 0) {
             return Optional.empty();
