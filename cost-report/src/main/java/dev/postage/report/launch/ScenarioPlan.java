@@ -151,6 +151,15 @@ public record ScenarioPlan(
         return !rules.deliveryPoints().isEmpty();
     }
 
+    /**
+     * Whether the agent may look for its message loop instead. That takes snapshots, which fix the names of the threads, and so would
+     * change what a pattern selects if a thread is renamed later.
+     */
+    public boolean mayHaveLaps() {
+        ThreadFilter threads = rules.threads();
+        return !hasDeliveryPoint() && !isService() && (threads.isStandard() || threads.isByDeliveries());
+    }
+
     /** Whether it can only run with a broker. */
     public boolean needsBroker() {
         return needsQueue() || program.mentions(BROKER);

@@ -3,9 +3,12 @@ package dev.postage.report.measure;
 import dev.postage.report.baseline.RecordedTree;
 import dev.postage.report.launch.LaunchException;
 import dev.postage.report.measure.runner.ScenarioRunner.Start;
+import dev.postage.report.runs.CallPaths;
 import dev.postage.report.runs.CallTree;
+import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.Run;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Measures a call tree: the difference between the trees of two runs, or the tree of one whole run.
@@ -26,8 +29,32 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
             runs.listener().note("JVM start-up is included.");
             return recorded(messages, run, run.activity().paths().whole(shape.byThread()), false);
         }
+        Optional<RecordedTree> ofLoop =
+                runs.plan().mayHaveLaps() && !shape.byThread() ? ofLoop(messages) : Optional.empty();
+        if (ofLoop.isPresent()) {
+            return ofLoop.get();
+        }
         CallTree smaller = runs.run(messages, Start.FRESH).activity().paths().measured(shape.byThread());
         return difference(messages, smaller, runs.run(2 * messages, Start.FRESH));
+    }
+
+    /**
+     * Records only the paths of the message loop, because those of a library's startup take most of the time. Empty unless they hold
+     * the whole difference of the two runs.
+     */
+    private Optional<RecordedTree> ofLoop(long messages) throws LaunchException, InterruptedException {
+        Run smaller = runs.runByLine(messages, List.of(), messages / 2);
+        if (smaller.activity().laps().isEmpty()) {
+            return Optional.empty();
+        }
+        Run larger = runs.runByLine(2 * messages, List.of(), messages);
+        CallTree tree = larger.activity().paths().betweenMarks(false).without(CallPaths.LIMIT_REACHED);
+        Counts steady = larger.whole().total().minus(smaller.whole().total());
+        if (!tree.total().exactPart().equals(steady.exactPart())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                recorded(messages, larger, tree, larger.scope().work().isKnown()));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.postage.report.launch.Mode;
 import dev.postage.report.launch.Program;
 import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.programs.MessageLoops;
+import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Without a delivery point, real JVMs find the message loop, which saves the control runs and one of the runs for lines. */
@@ -80,6 +82,20 @@ final class MessageLoopIT {
         assertThat(runs()).containsExactly(1L, 100L, 200L, 100L, 200L, 100L, 200L);
         assertThat(cost.figures().steady().blocks()).isEqualTo(100 * 8);
         assertThat(sumOfOwners(cost)).isEqualTo(cost.figures().steady().exactPart());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stream, 2, 600", "prepared, 4, 800"})
+    void aCallTreeHasTheWholeCostBelowMain(String loop, int jvms, long objects) throws Exception {
+        CallTree tree = engine.tree(plan(loop), 100, new TreeShape(false, false, false), listener)
+                .tree();
+
+        assertThat(runs()).hasSize(jvms);
+        assertThat(tree.total().blocks()).isEqualTo(objects);
+        assertThat(tree.calls())
+                .filteredOn(call -> call.caller() < 0)
+                .map(call -> call.method().name())
+                .containsExactly("main");
     }
 
     @Test

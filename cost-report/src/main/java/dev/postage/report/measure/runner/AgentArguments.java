@@ -4,7 +4,6 @@ import dev.postage.report.code.classpath.JavaArguments;
 import dev.postage.report.launch.AgentOptions;
 import dev.postage.report.launch.Clock;
 import dev.postage.report.launch.ScenarioPlan;
-import dev.postage.report.runs.ThreadFilter;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +29,7 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
         if (plan.hasDeliveryPoint() || !plan.rules().inside().isEmpty()) {
             options.add("expect=" + deliveries);
         }
-        if (!agent.byPath() && wantsLaps(plan)) {
+        if (!agent.byPath() && plan.mayHaveLaps()) {
             options.add("laps=" + deliveries);
         }
         plan.rules().inside().forEach(method -> options.add("inside=" + method));
@@ -56,11 +55,5 @@ record AgentArguments(AgentOptions agent, ScenarioPlan plan, AgentFiles files, P
             options.add("jdk=" + jdk.instrumented());
         }
         return JavaArguments.agentFlag(agent.jar(), options);
-    }
-
-    /** A snapshot fixes the names of the threads, which would change what a pattern selects if one is renamed later. */
-    private static boolean wantsLaps(ScenarioPlan plan) {
-        ThreadFilter threads = plan.rules().threads();
-        return !plan.hasDeliveryPoint() && !plan.isService() && (threads.isStandard() || threads.isByDeliveries());
     }
 }
