@@ -10,6 +10,7 @@ import dev.postage.report.launch.ScenarioPlan;
 import dev.postage.report.launch.programs.MessageLoops;
 import dev.postage.report.runs.CallTree;
 import dev.postage.report.runs.Counts;
+import dev.postage.report.runs.Laps;
 import dev.postage.report.runs.MethodKey;
 import dev.postage.report.runs.Run;
 import dev.postage.report.runs.ThreadFilter;
@@ -96,6 +97,13 @@ final class MessageLoopIT {
                 .filteredOn(call -> call.caller() < 0)
                 .map(call -> call.method().name())
                 .containsExactly("main");
+    }
+
+    @Test
+    void theSnapshotsTakeNoneOfTheProgramsHashCodes() throws Exception {
+        Run run = engine.trial(plan("hashing"), 200, listener);
+
+        assertThat(run.activity().laps()).map(Laps::count).contains(50L);
     }
 
     @Test

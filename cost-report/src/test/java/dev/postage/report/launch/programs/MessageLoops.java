@@ -28,6 +28,7 @@ public final class MessageLoops {
             case "stream" -> IntStream.range(0, messages).forEach(i -> write(i < WARM_UP ? 9 : 3));
             case "late" -> IntStream.range(0, messages).forEach(i -> write(i < WARM_UP || i == 190 ? 9 : 3));
             case "prepared" -> prepared(messages);
+            case "hashing" -> takeHashCodes(messages);
             case "forwards", "backwards" -> lookForClasses(arguments[0].equals("forwards"));
             default -> throw new IllegalArgumentException(arguments[0]);
         }
@@ -41,6 +42,16 @@ public final class MessageLoops {
         }
         for (int size : sizes) {
             write(size);
+        }
+    }
+
+    /** Fails if anything else uses up one of the sequential identity hash codes. */
+    private static void takeHashCodes(int messages) {
+        int last = System.identityHashCode(new Object());
+        for (int i = 0; i < messages; i++) {
+            if (System.identityHashCode(new Object()) != ++last) {
+                throw new IllegalStateException("a hash code was taken before message " + i);
+            }
         }
     }
 
