@@ -43,9 +43,7 @@ class ApartIT {
     }
 
     private static void assertNoTrace(List<String> printed) {
-        assertThat(printed.subList(1, printed.size()))
-                .containsExactly(
-                        "hash codes between: 0", "dev.postage.agent.AgentLoader", "dev.postage.agent.CostAgent");
+        assertThat(printed.subList(1, printed.size())).containsExactly("hash codes between: 0");
     }
 
     /** How many identity hash codes a start uses up hangs on its options and on what it finds; tables by identity follow them. */
