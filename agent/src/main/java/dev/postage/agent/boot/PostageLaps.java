@@ -1,12 +1,12 @@
 package dev.postage.agent.boot;
 
 /**
- * Looks for the message loop of a program that has no delivery point, and takes two snapshots in it. The candidates are the loops
- * and methods of the class that has {@code main}, and a <em>lap</em> is one pass through one of them.
+ * Looks for the message loop of a program that has no delivery point, and takes two snapshots in it. The candidates are
+ * the loops and methods of the class that has {@code main}, and a <em>lap</em> is one pass through one of them.
  *
- * <p>Inner loops, and those that prepare the input, get through their laps sooner than the message loop. So the candidate that is the
- * last to reach the first mark wins. That is only a guess: whoever reads the snapshots must check them against the difference of two
- * runs. For the same reason, it does no harm if threads race here.
+ * <p>Inner loops, and those that prepare the input, get through their laps sooner than the message loop. So the
+ * candidate that is the last to reach the first mark wins. That is only a guess: whoever reads the snapshots must check
+ * them against the difference of two runs. For the same reason, it does no harm if threads race here.
  */
 public final class PostageLaps {
     /** A power of two. Candidates with the same remainder share a counter. */

@@ -5,9 +5,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import jdk.internal.misc.Unsafe;
 
 /**
- * Makes the cost of loading classes independent of their order. HotSpot verifies the methods of a class in the order of their names'
- * addresses, and loads the classes that they need as it goes, so that order differs between JVMs. A class loader keeps a lock for each
- * name in a hash table, and what it costs to resize that table depends on the order of its entries.
+ * Makes the cost of loading classes independent of their order. HotSpot verifies the methods of a class in the order of
+ * their names' addresses, and loads the classes that they need as it goes, so that order differs between JVMs. A class
+ * loader keeps a lock for each name in a hash table, and what it costs to resize that table depends on the order of its
+ * entries.
  */
 public final class ClassLoadingLocks {
     /** With fewer classes than this, the table is never resized. It takes 256 KB. */
@@ -15,7 +16,10 @@ public final class ClassLoadingLocks {
 
     private ClassLoadingLocks() {}
 
-    /** Gives the built-in class loaders new tables. To be called before the program starts, while no thread is loading a class. */
+    /**
+     * Gives the built-in class loaders new tables. To be called before the program starts, while no thread is loading a
+     * class.
+     */
     public static void enlarge() {
         Unsafe unsafe = Unsafe.getUnsafe();
         long field = unsafe.objectFieldOffset(ClassLoader.class, "parallelLockMap");

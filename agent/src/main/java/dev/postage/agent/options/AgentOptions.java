@@ -43,7 +43,8 @@ import java.util.regex.Pattern;
  * @param dumps the folder that gets a heap dump with each measurement of the live memory
  * @param lines the packages and classes whose call paths are split by source line; {@code -} is the unnamed package
  * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start
- * @param laps the number of messages of a program without a delivery point, if its message loop is to be looked for; otherwise 0
+ * @param laps the number of messages of a program without a delivery point, if its message loop is to be looked for;
+ *     otherwise 0
  * @param held whether the program only starts once a byte has arrived on standard input
  * @param startupJar where to write the classes that the JVM loaded before the agent, instrumented for later JVMs to start with
  * @param requests whether requests get rows
@@ -147,8 +148,8 @@ public record AgentOptions(
     }
 
     /**
-     * The lap after which the second snapshot is taken; the first is taken half-way. Call paths must cover the whole second half. A proof of
-     * exactness needs a part of it, which shows a disturbance in the other part as a mismatch.
+     * The lap after which the second snapshot is taken; the first is taken half-way. Call paths must cover the whole
+     * second half. A proof of exactness needs a part of it, which shows a disturbance in the other part as a mismatch.
      */
     public long lastMarkedLap() {
         return tree ? laps : laps - laps / 4;

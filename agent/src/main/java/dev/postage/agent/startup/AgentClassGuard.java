@@ -25,7 +25,10 @@ public final class AgentClassGuard implements ClassFileTransformer {
     private static final String PACKAGE = "dev/postage/agent/";
     private static final String CLASS = ".class";
 
-    /** Measuring the live memory loads classes. If the table grew then, after it was added up, the growth would be the program's. */
+    /**
+     * Measuring the live memory loads classes. If the table grew then, after it was added up, the growth would be the
+     * program's.
+     */
     private static final int ROOM_FOR_ALL_CLASSES = 2048;
 
     private final ProtectionDomain own = AgentClassGuard.class.getProtectionDomain();

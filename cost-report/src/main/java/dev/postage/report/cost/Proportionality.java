@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Lets three runs without a delivery point confirm each other. A disturbance hits one JVM, so it can't leave a method's counts on a
- * straight line through all three. Libraries warm up during their first messages, so the {@link Laps} of the largest run can stand in for the run of one.
+ * straight line through all three. Libraries warm up during their first messages, so the {@link Laps} of the largest
+ * run can replace the run of one.
  */
 public final class Proportionality {
     /** How many runs are compared. */
@@ -28,7 +29,8 @@ public final class Proportionality {
 
     /**
      * Whether the runs make control runs unnecessary: every method costs the same in the last two, or adds as much per message between
-     * them as between the two before, or as in a lap of the largest. That must hold for all metrics, because only control runs would show how much one varies.
+     * them as between the two before, or as in a lap of the largest. That must hold for all metrics, because only
+     * control runs would show how much one varies.
      *
      * @param runs two or more, ascending
      */

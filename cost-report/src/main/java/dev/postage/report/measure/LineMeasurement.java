@@ -32,8 +32,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Measures a steady cost again, by source line. That takes one JVM, whose earlier messages are a warm-up, if the program has a delivery
- * point or the agent finds its message loop. Otherwise it takes the difference of two. Expensive messages get an {@link Extrapolation}.
+ * Measures a steady cost again, by source line. That takes one JVM, whose earlier messages are a warm-up, if the
+ * program has a delivery point or the agent finds its message loop. Otherwise it takes the difference of two. Expensive
+ * messages get an {@link Extrapolation}.
  *
  * @param runs counts by call path
  * @param owners the rules that attribute classes to owners

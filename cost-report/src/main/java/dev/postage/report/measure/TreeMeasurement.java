@@ -39,8 +39,8 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
     }
 
     /**
-     * Records only the paths of the message loop, because those of a library's startup take most of the time. Empty unless they hold
-     * the whole difference of the two runs.
+     * Records only the paths of the message loop, because those of a library's startup take most of the time. Empty
+     * unless they hold the whole difference of the two runs.
      */
     private Optional<RecordedTree> ofLoop(long messages) throws LaunchException, InterruptedException {
         Run smaller = runs.runByLine(messages, List.of(), messages / 2);

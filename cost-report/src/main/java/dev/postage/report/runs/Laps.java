@@ -1,8 +1,9 @@
 package dev.postage.report.runs;
 
 /**
- * What the selected threads did in some laps of the loop that the agent took for the message loop of a program without a delivery
- * point. The agent may have guessed wrong, so this means something only where it matches the difference of two runs.
+ * What the selected threads did in some laps of the loop that the agent took for the message loop of a program without
+ * a delivery point. The agent may have guessed wrong, so this means something only where it matches the difference of
+ * two runs.
  *
  * @param count how many laps, at least 1
  */

@@ -30,7 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Without a delivery point, real JVMs find the message loop, which saves the control runs and one of the runs for lines. */
+/**
+ * Without a delivery point, real JVMs find the message loop, which saves the control runs and one of the runs for
+ * lines.
+ */
 @Tag("ci")
 final class MessageLoopIT {
     private static final String CLASSES =

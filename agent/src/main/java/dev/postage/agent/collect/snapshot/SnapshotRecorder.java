@@ -138,8 +138,8 @@ public final class SnapshotRecorder {
     }
 
     /**
-     * All snapshots in chronological order, ending with that of the last delivery and a new one for the exit. If there was no
-     * delivery, those of the laps take their place.
+     * All snapshots in chronological order, ending with that of the last delivery and a new one for the exit. If there
+     * was no delivery, those of the laps take their place.
      */
     public synchronized List<CounterSnapshot> finish() {
         List<CounterSnapshot> copies = new ArrayList<>(kept);

@@ -146,7 +146,9 @@ public final class ClassContext {
         return hasMain;
     }
 
-    /** Numbers a method or loop whose laps are counted. The numbers depend on the class alone, so that it can be cached. */
+    /**
+     * Numbers a method or loop whose laps are counted. The numbers depend on the class alone, so that it can be cached.
+     */
     public int nextLapCandidate() {
         return (className.hashCode() + lapCandidates++) & Short.MAX_VALUE;
     }

@@ -28,7 +28,8 @@ public final class LapVisitor extends MethodVisitor {
     }
 
     /**
-     * Returns {@code counting}, wrapped if the class can start a program. Only the JVMs of users have buffers, and they need no laps.
+     * Returns {@code counting}, wrapped if the class can start a program. Only the JVMs of users have buffers, and they
+     * need no laps.
      *
      * @param uncounted the visitor that {@code counting} writes to
      */

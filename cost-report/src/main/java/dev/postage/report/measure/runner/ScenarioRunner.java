@@ -178,8 +178,8 @@ public final class ScenarioRunner {
      * Runs a scenario once with some of its classes split by source line. The runner must count by call path.
      *
      * @param classes packages and classes; {@code -} stands for the unnamed package
-     * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start. Without a delivery point it
-     *     must be 0 or half of them, and the paths are then those of the later laps
+     * @param warmUp how many deliveries end before call paths are told apart; 0 to do so from the start. Without a
+     *     delivery point it must be 0 or half of them, and the paths are then those of the later laps
      * @throws LaunchException as {@link #run(ScenarioPlan, long, Start, boolean)}
      */
     public Run runByLine(ScenarioPlan plan, long deliveries, List<String> classes, long warmUp)

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A scenario that has no delivery point, with the loop that its first argument selects. Its first messages cost more, as in a library. */
+/**
+ * A scenario that has no delivery point, with the loop that its first argument selects. Its first messages cost more,
+ * as in a library.
+ */
 public final class MessageLoops {
     private static final int WARM_UP = 7;
     private static final int MISSING_CLASSES = 2_000;

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes an order as JSON, reads it back and adds it up. The arguments are the numbers of orders, and of lines in each. */
+/**
+ * Writes an order as JSON, reads it back and adds it up. The arguments are the numbers of orders, and of lines in each.
+ */
 public final class Orders {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -8,7 +8,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Handles an order for each request, at as many endpoints as its argument says. It writes its port to the file {@code port}. */
+/**
+ * Handles an order for each request, at as many endpoints as its argument says. It writes its port to the file {@code
+ * port}.
+ */
 public final class Service {
     private static final Orders.Order ORDER = Orders.order(2);
 
