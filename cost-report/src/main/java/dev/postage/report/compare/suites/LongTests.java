@@ -23,7 +23,7 @@ import java.util.Set;
 
 /**
  * The {@linkplain TestCost#isUnmetered unmetered} tests of two commits. Their totals are enough if no change reaches
- * them and they have not grown. Any other needs the costs of its methods, so its commit must be counted again.
+ * them and they have not moved. Any other needs the costs of its methods, so its commit must be counted again.
  *
  * @param unaffected the names of those whose totals are enough
  */
@@ -33,7 +33,7 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
     public static final String OPTION = "unmetered=250000000";
 
     /** Far below any default limit. */
-    private static final double TOLERATED_GROWTH = 0.01;
+    private static final double TOLERATED_CHANGE = 0.01;
 
     private static final int MAX_NAMED = 3;
 
@@ -87,19 +87,17 @@ public record LongTests(boolean recountsBase, boolean recountsWorkingTree, List<
         }
         // a change can act without running in the test, through a resource or through what set-up has left behind
         List<String> measured = suite.metrics().stream().map(MetricId::label).toList();
-        Counts growth = Counts.ZERO;
+        Counts change = Counts.ZERO;
         for (Phase phase : whole.later().isEmpty() ? List.of(Phase.COLD) : List.of(Phase.COLD, Phase.STEADY)) {
             Optional<SavedSuite.Entry> before = saved.find(whole, phase);
             if (before.isEmpty()) {
                 return false;
             }
-            growth = growth.plus(whole.own(phase)
-                    .retaining(measured)
-                    .minus(before.get().own())
-                    .positivePart());
+            // a fall counts too, because cheaper scaffolding could hide growth in the main code
+change = change.plus(whole.own(phase).retaining(measured).minus(before.get().own()).map(Math::abs));
         }
-        Counts tolerated = ofMainCode(test, reach).map(total -> (long) (total * TOLERATED_GROWTH));
-        return !growth.minus(tolerated).any(excess -> excess > 0);
+        Counts tolerated = ofMainCode(test, reach).map(total -> (long) (total * TOLERATED_CHANGE));
+        return !change.minus(tolerated).any(excess -> excess > 0);
     }
 
     /** The check for N+1 loops needs the call paths of reads, which only a meter finds. A mock may answer a read. */

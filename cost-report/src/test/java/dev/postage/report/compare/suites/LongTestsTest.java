@@ -21,7 +21,7 @@ final class LongTestsTest {
             the change is elsewhere      | m0+  | a=900k m1=800k unmetered            | a=900k m1=800k unmetered             | neither
             only the base has a meter    | m0+  | a=600k mocks=300k m1=500k           | a=900k m1=500k unmetered             | neither
             only the branch has one      | m0+  | a=900k m1=500k unmetered            | a=600k mocks=300k m1=500k            | neither
-            it got cheaper               | m0+  | a=900k m1=800k unmetered            | a=500k m1=400k unmetered             | neither
+            its total fell               | m0+  | a=900k m1=800k unmetered            | a=500k m1=400k unmetered             | both
             it varies a little           | m0+  | a=900k m1=800k own=500k unmetered   | a=905k m1=800k own=500k unmetered    | neither
             it grew                      | m0+  | a=900k m1=800k own=500k unmetered   | a=906k m1=800k own=500k unmetered    | both
             scaffolding hides its growth | m0+  | a=900k m1=900 own=900 unmetered     | a=901k m1=1900 own=1900 unmetered    | both
