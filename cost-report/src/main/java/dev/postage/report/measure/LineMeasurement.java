@@ -153,7 +153,7 @@ record LineMeasurement(NotifyingRunner runs, Owners owners, List<RepeatedCall> w
                 messages == cost.figures().messages() ? cost.runs().upper().n() : 2 * deliveries;
         Optional<Laps> laps = cost.runs().upper().activity().laps();
         boolean foundLoop = laps.isPresent()
-                && laps.get().resemble(cost.figures().steady(), cost.figures().messages());
+                && laps.get().match(cost.runs().steady(), cost.runs().messages());
         if (foundLoop && cost.repeatable() && larger == 2 * deliveries) {
             Run run = runs.withOneDate(() -> runs.runByLine(larger, classes, deliveries));
             CallTree tree = afterWarmUp(run);

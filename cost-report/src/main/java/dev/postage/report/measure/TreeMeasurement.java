@@ -40,7 +40,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
 
     /**
      * Records only the paths of the message loop, because those of a library's startup take most of the time. Empty
-     * unless they hold the whole difference of the two runs.
+     * unless they hold the whole difference of the two runs, method by method.
      */
     private Optional<RecordedTree> ofLoop(long messages) throws LaunchException, InterruptedException {
         Run smaller = runs.runByLine(messages, List.of(), messages / 2);
@@ -49,8 +49,7 @@ record TreeMeasurement(NotifyingRunner runs, TreeShape shape) {
         }
         Run larger = runs.runByLine(2 * messages, List.of(), messages);
         CallTree tree = larger.activity().paths().betweenMarks(false).without(CallPaths.LIMIT_REACHED);
-        Counts steady = larger.whole().total().minus(smaller.whole().total());
-        if (!tree.total().exactPart().equals(steady.exactPart())) {
+        if (!larger.whole().minus(smaller.whole()).agreesWith(tree.byMethod())) {
             return Optional.empty();
         }
         return Optional.of(

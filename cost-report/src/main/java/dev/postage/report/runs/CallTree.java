@@ -1,5 +1,7 @@
 package dev.postage.report.runs;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,6 +53,15 @@ public record CallTree(List<Call> calls) {
             total = total.plus(call.self());
         }
         return total;
+    }
+
+    /** The sums by method, without their types. */
+    public Tally byMethod() {
+        SortedMap<MethodKey, Counts> methods = new TreeMap<>();
+        for (Call call : withoutTypes().calls) {
+            methods.merge(call.method(), call.self(), Counts::plus);
+        }
+        return new Tally(total(), methods, new TreeMap<>());
     }
 
     /** The cost of each call including its callees, by index. */

@@ -8,18 +8,14 @@ package dev.postage.report.runs;
  * @param count how many laps, at least 1
  */
 public record Laps(long count, Tally tally) {
-    /** Messages may differ in cost, but a wrong loop is usually off by a factor. */
-    private static final int TOLERANCE_DIVISOR = 10;
-
     /** Whether the method's counts are exactly those of as many messages, given what it costs in so many. */
     public boolean match(MethodKey method, Counts cost, long messages) {
         Counts own = tally.methods().getOrDefault(method, Counts.ZERO);
         return own.map(value -> value * messages).equals(cost.map(value -> value * count));
     }
 
-    /** Whether a lap runs about as many instructions as one of so many messages with this cost. */
-    public boolean resemble(Counts cost, long messages) {
-        long ofMessage = cost.instructions() / messages;
-        return Math.abs(tally.total().instructions() / count - ofMessage) <= ofMessage / TOLERANCE_DIVISOR;
+    /** Whether that holds for every method of a cost, in the metrics that decide exactness. */
+    public boolean match(Tally cost, long messages) {
+        return tally.scaled(value -> value * messages).agreesWith(cost.scaled(value -> value * count));
     }
 }

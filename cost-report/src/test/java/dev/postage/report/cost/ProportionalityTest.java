@@ -1,5 +1,6 @@
 package dev.postage.report.cost;
 
+import dev.postage.report.runs.Tally;
 import static dev.postage.report.sample.Samples.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,11 +67,13 @@ final class ProportionalityTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 0, true", "10, 10, true", "10, 20, false", "5, 0, false"})
-    void lapsResembleMessagesOfAboutTheirCost(long messages, long inLaps, boolean resemble) throws RunException {
+    @CsvSource({"10, 0, true", "10, 1, false", "5, 0, false"})
+    void lapsStandForMessagesOnlyIfEveryMethodCostsTheSame(long messages, long inLaps, boolean match)
+            throws RunException {
         Laps laps = withLaps(messages, inLaps, inLaps).activity().laps().orElseThrow();
+        Tally steady = run(40, 0, 0).whole().minus(run(20, 0, 0).whole());
 
-        assertThat(laps.resemble(new Counts(17 * 20, 20, 640), 20)).isEqualTo(resemble);
+        assertThat(laps.match(steady, 20)).isEqualTo(match);
     }
 
     @Test

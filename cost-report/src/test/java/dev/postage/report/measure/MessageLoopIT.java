@@ -103,6 +103,15 @@ final class MessageLoopIT {
     }
 
     @Test
+    void theLastPhaseOfALoopDoesNotStandForTheOthers() throws Exception {
+        Cost cost = measure("phases", LineRun.ALWAYS);
+        CallTree tree = engine.tree(plan("phases"), 100, new TreeShape(false, false, false), listener).tree();
+
+        assertThat(cost.lines().lines()).map(line -> line.place().method()).contains("buy", "sell");
+        assertThat(tree.calls()).map(call -> call.method().name()).contains("buy", "sell");
+    }
+
+    @Test
     void theSnapshotsTakeNoneOfTheProgramsHashCodes() throws Exception {
         Run run = engine.trial(plan("hashing"), 200, listener);
 

@@ -31,9 +31,23 @@ public final class MessageLoops {
             case "stream" -> IntStream.range(0, messages).forEach(i -> write(i < WARM_UP ? 9 : 3));
             case "late" -> IntStream.range(0, messages).forEach(i -> write(i < WARM_UP || i == 190 ? 9 : 3));
             case "prepared" -> prepared(messages);
-            case "hashing" -> takeHashCodes(messages);
+            case "phases" -> IntStream.range(0, messages).forEach(i -> Phases.ALL[2 * i / messages].run());
+case "hashing" -> takeHashCodes(messages);
             case "forwards", "backwards" -> lookForClasses(arguments[0].equals("forwards"));
             default -> throw new IllegalArgumentException(arguments[0]);
+        }
+    }
+
+    /** Two kinds of messages that cost the same, and that the agent cannot take for laps. */
+    private static final class Phases {
+        static final Runnable[] ALL = {Phases::buy, Phases::sell};
+
+        static void buy() {
+            LAST.setLength(0);
+        }
+
+        static void sell() {
+            LAST.setLength(0);
         }
     }
 
