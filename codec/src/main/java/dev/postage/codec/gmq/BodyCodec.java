@@ -62,11 +62,11 @@ final class BodyCodec {
     }
 
     int leastBytes() {
-        return (int) Math.min(
-                Integer.MAX_VALUE,
-                blocks.get(0).stream()
-                        .mapToLong(member -> member.codec().leastBytes())
-                        .sum());
+        long sum = 0;
+        for (MemberCodec member : blocks.get(0)) {
+            sum += member.codec().leastBytes();
+        }
+        return (int) Math.min(Integer.MAX_VALUE, sum);
     }
 
     boolean isEmptyWhenBare() {
