@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Shows what is in each message, or in each single value. */
+/** Shows what is in each message, capture of a connection, or single value. */
 final class InspectCommand implements Command {
     private final Scan scan = new Scan();
     private final boolean singleValue;
@@ -26,6 +26,9 @@ final class InspectCommand implements Command {
     public JsonObject answer(byte[] input) throws CodecException {
         if (singleValue) {
             return value(new Octets(input));
+        }
+        if (CaptureJson.isCapture(input)) {
+            return CaptureJson.of(input, withBody);
         }
         scan.scan(TransferFrames.message(input));
         scan.check();

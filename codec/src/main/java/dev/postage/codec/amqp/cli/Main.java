@@ -26,7 +26,7 @@ public final class Main {
 
     private static final String USAGE = """
             usage: postage amqp COMMAND [OPTIONS] [FILE]
-              inspect   [--value]                                      show sections, offsets and fields
+              inspect   [--value]                                      show sections and fields, or a capture's frames
               reemit    --exchange E --routing-key K [--redelivered] [--delivery-count N] [--stored]
                                                                        re-emit as RabbitMQ does for a consumer
               convert   --to 0-9-1|mqtt5 --exchange E --routing-key K  convert from AMQP 1.0

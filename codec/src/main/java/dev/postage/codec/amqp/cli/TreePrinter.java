@@ -22,20 +22,38 @@ final class TreePrinter {
 
     static String of(JsonObject answer) {
         TreePrinter tree = new TreePrinter();
-        for (Map.Entry<String, JsonValue> member : answer.members().entrySet()) {
-            switch (member.getKey()) {
-                case "ok" -> {}
-                case "sections" -> tree.sections((JsonArray) member.getValue());
-                default -> tree.named(member.getKey(), member.getValue(), 0);
-            }
-        }
+        tree.members(answer, 0);
         return tree.text.toString().stripTrailing();
     }
 
-    private void sections(JsonArray sections) {
-        line("sections", 0);
+    private void members(JsonObject answer, int indent) {
+        for (Map.Entry<String, JsonValue> member : answer.members().entrySet()) {
+            switch (member.getKey()) {
+                case "ok" -> {}
+                case "sections" -> sections((JsonArray) member.getValue(), indent);
+                case "frames" -> ((JsonArray) member.getValue()).elements().forEach(each -> frame((JsonObject) each));
+                default -> named(member.getKey(), member.getValue(), indent);
+            }
+        }
+    }
+
+    private void frame(JsonObject frame) {
+        String channel =
+                frame.member("channel").map(number -> ", channel " + number).orElse("");
+        line(JsonResults.text(frame, "name") + " at " + JsonResults.text(frame, "offset") + channel, 0);
+        frame.member("protocol").ifPresent(protocol -> named("protocol", protocol, STEP));
+        frame.member("fields").ifPresent(fields -> members((JsonObject) fields, STEP));
+        if (frame.members().get("message") instanceof JsonObject message) {
+            line("message", STEP);
+            members(message, 2 * STEP);
+        }
+    }
+
+    private void sections(JsonArray sections, int indent) {
+        line("sections", indent);
         for (JsonValue section : sections.elements()) {
             JsonObject object = (JsonObject) section;
+            text.append(" ".repeat(indent));
             column(JsonResults.text(object, "offset"));
             column(JsonResults.text(object, "length"));
             line(JsonResults.text(object, "name"), 1);

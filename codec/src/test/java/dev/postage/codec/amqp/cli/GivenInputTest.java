@@ -85,7 +85,7 @@ class GivenInputTest {
         "0000000902000000, 0, 8 bytes of a frame of size 9"
     })
     void saysWhichFramesHoldNoMessage(String frame, int offset, String found) {
-        assertThat(runLines(frame, "inspect", "--hex-lines"))
+        assertThat(runLines(frame, "store", "--hex-lines"))
                 .startsWith("at offset " + offset + ": expected ")
                 .endsWith(" but found " + found + "\n");
         assertThat(code).isEqualTo(1);
@@ -98,6 +98,55 @@ class GivenInputTest {
                         + " the input\n");
         assertThat(runLines(frame(TRANSFER, MESSAGE) + "00", "inspect", "--hex-lines"))
                 .isEqualTo("at offset 40: expected one message but found more bytes after its last frame\n");
+    }
+
+    @Test
+    void showsAConnectionFromItsStartWithoutThePassword() {
+        String saslPlain = frame("02010000005341c01202a305504c41494ea008006164610070773f", "");
+        String open = frame("02000000005310c00a03a10473686f7040527f", "");
+        String capture = "414d515003010000" + saslPlain + "414d515000010000" + open + "0000000802000000";
+
+        assertThat(runLines(capture, "inspect", "--hex-lines")).isEqualToNormalizingNewlines("""
+                protocol header at 0
+                  protocol: SASL for AMQP 1.0
+                sasl-init at 8, channel 0
+                  mechanism: PLAIN
+                  initial-response: ***
+                protocol header at 39
+                  protocol: AMQP 1.0
+                open at 47, channel 0
+                  container-id: shop
+                  max-frame-size: 127
+                heartbeat at 70, channel 0
+                """);
+        assertThat(runLines(capture, "inspect", "--hex-lines", "--json"))
+                .contains("\"initial-response\":\"***\"")
+                .doesNotContain("7077");
+        assertThat(code).isZero();
+    }
+
+    @Test
+    void putsInterleavedMessagesOfACaptureTogether() {
+        String onOtherChannel = frame(TRANSFER.replaceFirst("0001", "0002"), MESSAGE.replace("a1016d", "a1016e"));
+        String capture = "414d515000010000"
+                + frame(FIRST_TRANSFER, MESSAGE.substring(0, 12))
+                + onOtherChannel
+                + frame(TRANSFER, MESSAGE.substring(12));
+
+        assertThat(runLines(capture, "inspect", "--hex-lines"))
+                .containsSubsequence(
+                        "channel 1", "more: true", "channel 2", "message-id: string n", "message-id: string m");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "414d5150000100000000002002000000, AMQP 1.0, 8 bytes of a frame of size 32",
+        "414d5150020100001603030000, TLS for AMQP 1.0, another protocol",
+        "414d51500000090101000000, AMQP 0-9-1, another protocol"
+    })
+    void showsACaptureAsFarAsItCanBeRead(String capture, String protocol, String found) {
+        assertThat(runLines(capture, "inspect", "--hex-lines"))
+                .containsSubsequence("protocol: " + protocol, "unreadable", "at 8: ", found);
     }
 
     @Test
