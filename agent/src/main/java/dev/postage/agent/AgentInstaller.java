@@ -80,6 +80,7 @@ import dev.postage.agent.startup.FixedDateGuard;
 import dev.postage.agent.startup.FreshSeeds;
 import dev.postage.agent.startup.IdentityHashCodes;
 import dev.postage.agent.startup.LambdaForms;
+import dev.postage.agent.startup.PeakSetUp;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.SoftReference;
@@ -286,7 +287,7 @@ final class AgentInstaller {
         if (options.held()) {
             awaitTurn();
         }
-        atExit(new ShutdownHook(exit, cache, startupWriter, libraries));
+        atExit(new ShutdownHook(exit, cache, startupWriter, libraries, PeakSetUp.install(options)));
         for (int i = 0; i < options.metrics().size(); i++) {
             options.metrics().get(i).start();
         }

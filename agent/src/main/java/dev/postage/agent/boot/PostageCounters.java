@@ -44,6 +44,9 @@ public final class PostageCounters {
         if (state.criticalSection != null && !state.criticalSection.hasEntered(classNumber, method)) {
             state.criticalSection.enters(classNumber, page, method);
         }
+        if (PostagePeak.watching) {
+            PostagePeak.mayHaveAllocated();
+        }
         return page;
     }
 

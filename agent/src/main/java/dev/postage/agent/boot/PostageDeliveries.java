@@ -94,6 +94,9 @@ public final class PostageDeliveries {
         if (state.primaryCounters != null || state.deliveryDepth == 0) {
             return;
         }
+        if (state.deliveryDepth == 1) {
+            PostagePeak.ends(PostagePeak.DELIVERY);
+        }
         leaves(state, thrown);
         if (--state.deliveryDepth == 0) {
             end();
@@ -147,6 +150,9 @@ public final class PostageDeliveries {
 
     /** A call of a suspend function has its result, on any thread. */
     static void completes(PostageSuspendCall call, boolean thrown) {
+        if (call.delivery) {
+            PostagePeak.ends(PostagePeak.DELIVERY);
+        }
         if (apart) {
             PostageThread muted = PostageThreads.mute();
             try {
@@ -172,6 +178,10 @@ public final class PostageDeliveries {
             } finally {
                 PostageThreads.unmute(muted);
             }
+        }
+        // last, so that the agent's record of this call is no part of the peak
+        if (delivery && state.deliveryDepth == 1) {
+            PostagePeak.begins(PostagePeak.DELIVERY);
         }
     }
 

@@ -45,6 +45,7 @@ public final class PostageInside {
             state.callsInside = true;
             state.outsideCounters = null;
             PostageMainLocals.keepReceiver(self);
+            PostagePeak.begins(PostagePeak.CALL);
         }
         setDepth(state, state.insideDepth + 1);
     }
@@ -55,6 +56,9 @@ public final class PostageInside {
         // 0 for a thread that was inside already when counting began
         if (state.insideDepth > 0) {
             setDepth(state, state.insideDepth - 1);
+            if (state.insideDepth == 0) {
+                PostagePeak.ends(PostagePeak.CALL);
+            }
             if (state.insideDepth == 0 && messages > 0 && mayBeLastCall()) {
                 measureMemory();
             }

@@ -37,10 +37,16 @@ public final class PostageLaps {
         long lap = ++LAPS[candidate & (COUNTERS - 1)];
         if (lap == firstMark) {
             leader = candidate;
+            PostagePeak.changesLoop(lap);
             mark(true, lap);
             PostageTree.endWarmUp();
-        } else if (lap == lastMark && candidate == leader) {
-            mark(false, lap);
+            PostagePeak.begins(PostagePeak.LAP);
+        } else if (lap > firstMark && candidate == leader) {
+            PostagePeak.ends(PostagePeak.LAP);
+            if (lap == lastMark) {
+                mark(false, lap);
+            }
+            PostagePeak.begins(PostagePeak.LAP);
         }
     }
 

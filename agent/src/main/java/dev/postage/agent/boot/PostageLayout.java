@@ -37,7 +37,7 @@ public final class PostageLayout {
     }
 
     /** Returns the size of an object in bytes. The most common arrays are computed, which is faster than asking the JVM. */
-    static long size(Object object) {
+    public static long size(Object object) {
         if (object instanceof Object[] references) {
             return arrayBytes(references.length, 1);
         }

@@ -1,17 +1,11 @@
 package dev.postage.agent.heap;
 
-import dev.postage.agent.boot.PostageLayout;
-import jdk.internal.misc.Unsafe;
-
 /**
  * A set of objects that are told apart by their addresses, because identity hash codes would shift those of the program's objects.
  * An object that the collector moves counts as a new one, so the set is meant for old objects just after a full collection.
  */
 final class AddressSet {
-    private static final Unsafe UNSAFE = Unsafe.getUnsafe();
-    private static final int REFERENCES = 1;
-
-    private final Object[] holder = new Object[1];
+    private final Addresses addresses = new Addresses();
 
     /** A hash table with linear probing, at most half full; 0 marks a free entry. */
     private long[] table = new long[1 << 14];
@@ -20,7 +14,7 @@ final class AddressSet {
 
     /** Adds an object, which must not be null, and returns whether it is new. */
     boolean add(Object object) {
-        long address = addressOf(object);
+        long address = addresses.of(object);
         int index = indexOf(table, address);
         if (table[index] != 0) {
             return false;
@@ -30,14 +24,6 @@ final class AddressSet {
             grow();
         }
         return true;
-    }
-
-    private long addressOf(Object object) {
-        holder[0] = object;
-        int base = PostageLayout.arrayBase[REFERENCES];
-        boolean compressed = PostageLayout.arrayShift[REFERENCES] == 2;
-        // volatile, so that the compiler does not move the load before the store
-        return compressed ? UNSAFE.getIntVolatile(holder, base) : UNSAFE.getLongVolatile(holder, base);
     }
 
     private void grow() {

@@ -59,6 +59,7 @@ import java.util.regex.Pattern;
  * @param scaffolding the absolute paths of the folders and jars of other modules that only the tests depend on
  * @param unmetered after how many calls a test that has run no changed file goes on without totalling its methods
  * @param progress the file that names the running test; empty if nobody will read it
+ * @param peak present if the peak memory of a message is measured
  */
 public record AgentOptions(
         Path out,
@@ -100,7 +101,8 @@ public record AgentOptions(
         boolean byLine,
         List<String> scaffolding,
         long unmetered,
-        Optional<Path> progress) {
+        Optional<Path> progress,
+        Optional<PeakOptions> peak) {
 
     /**
      * Reads the text after {@code -javaagent:jar=}.

@@ -24,7 +24,7 @@ final class OptionParser {
             "valid keys are out (required), delivery, test, apart, requests, own, snapshots, inside, "
                     + "expect, metrics, retained, dumps, threads, exclude, pin, unit, tree, lines, methods, "
                     + "scaffolding, warmup, laps, woven, jdk, startup, clock, date, timeouts, seeds, failures, "
-                    + "unmetered, progress, contacts, isolated and hold";
+                    + "unmetered, progress, peak, contacts, isolated and hold";
 
     private Optional<Path> out = Optional.empty();
     private final List<DeliveryPoint> deliveries = new ArrayList<>();
@@ -62,6 +62,7 @@ final class OptionParser {
     private boolean skipsFailures;
     private long unmetered = Long.MAX_VALUE;
     private Optional<Path> progress = Optional.empty();
+    private String peak = "";
     private String requests = "";
     private long snapshotSeconds = LiveSnapshots.AUTOMATIC;
     private Optional<Path> startupJar = Optional.empty();
@@ -132,6 +133,7 @@ final class OptionParser {
             case "failures" -> skipsFailures = OptionValues.choice(key, value, "skip", "count");
             case "unmetered" -> unmetered = OptionValues.number(key, value);
             case "progress" -> progress = Optional.of(OptionValues.path(key, CountsFileLock.unusedName(value)));
+            case "peak" -> peak = value;
             case "hold" -> held = OptionValues.choice(key, value, "on", "off");
             case "unit" -> unit = Optional.of(OptionValues.unit(value));
             case "woven" -> cacheFile = Optional.of(OptionValues.path(key, value));
@@ -215,7 +217,8 @@ final class OptionParser {
                 byLine,
                 List.copyOf(scaffolding),
                 unmetered,
-                progress);
+                progress,
+                peak.isEmpty() ? Optional.empty() : Optional.of(PeakOptions.parse(peak, own)));
     }
 
     private void setMethods(String key, String value) {

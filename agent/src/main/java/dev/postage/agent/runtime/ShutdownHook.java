@@ -6,19 +6,25 @@ import dev.postage.agent.boot.PostageThreads;
 import dev.postage.agent.cache.InstrumentedClassCache;
 import dev.postage.agent.cache.StartupJarWriter;
 import dev.postage.agent.collect.ExitWriter;
+import dev.postage.agent.heap.PeakMeter;
 import dev.postage.agent.library.LibraryCheck;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Runs when the JVM exits: writes the counts file, prints warnings and saves the class cache. */
 public record ShutdownHook(
-        ExitWriter counts, InstrumentedClassCache cache, Optional<StartupJarWriter> startup, LibraryCheck libraries)
+        ExitWriter counts,
+        InstrumentedClassCache cache,
+        Optional<StartupJarWriter> startup,
+        LibraryCheck libraries,
+        Optional<PeakMeter> peak)
         implements Runnable {
 
     @Override
     public void run() {
         // the files that the agent writes are not the program's
         PostageContacts.end();
+        writePeak();
         counts.run();
         PostageThread state = PostageThreads.mute();
         try {
@@ -31,6 +37,19 @@ public record ShutdownHook(
             }
         } catch (IOException e) {
             System.err.println("postage agent, note: the class cache could not be saved:  " + e.getMessage());
+        } finally {
+            PostageThreads.unmute(state);
+        }
+    }
+
+    private void writePeak() {
+        PostageThread state = PostageThreads.mute();
+        try {
+            if (peak.isPresent()) {
+                peak.get().write();
+            }
+        } catch (IOException e) {
+            System.err.println("postage agent: the peak memory could not be written: " + e.getMessage());
         } finally {
             PostageThreads.unmute(state);
         }

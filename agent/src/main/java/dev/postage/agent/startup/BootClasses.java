@@ -71,6 +71,7 @@ public final class BootClasses {
         lazy("PostageDirectMemory"),
         lazy("PostageAgentOverhead"),
         lazy("PostageDeliveries"),
+        early("PostagePeak"),
         early("PostageLaps"),
         early("PostageInvocations"),
         early("PostageLongTests"),
